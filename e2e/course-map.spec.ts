@@ -1,6 +1,6 @@
 /** The way into the course: the first visit's offer, the course map, progress files, the glossary and figures. */
 import { readFile } from 'node:fs/promises';
-import { expect } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { paths } from '../src/course/outline.ts';
 import { courseLessons } from '../src/testing/lessons/course-files.ts';
 import { LessonColumn } from './support/lesson-column.ts';
@@ -23,17 +23,38 @@ test('the intro is offered until a lesson has been opened @long', async ({ swarm
   await expect(offer).toBeHidden();
 });
 
-test('Learn opens on Essentials, and its search reaches the tracks', async ({ swarm }) => {
+/** Returns the addresses of the dialog's pictures, once all of them are drawn. */
+async function picturesIn(dialog: Locator): Promise<string[]> {
+  await expect(dialog.locator('img')).toHaveCount(12);
+  return dialog
+    .locator('img')
+    .evaluateAll((all: HTMLImageElement[]) => Promise.all(all.map((one) => one.decode().then(() => one.src))));
+}
+
+test('Learn opens on Essentials with their pictures, and the further lessons follow in sight', async ({
+  swarm,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
   await swarm.open('./?lesson=none');
-  const map = swarm.page.getByRole('dialog', { name: 'Learn' });
+  const map = page.getByRole('dialog', { name: 'Learn' });
   await expect(map).toContainText('Essentials: 0 of 12 completed');
-  await expect(map.getByRole('listitem')).toHaveCount(12);
-  await map.getByRole('searchbox').fill('xyzzy');
-  await expect(map).toContainText('No results');
-  await map.getByRole('searchbox').fill('VIP');
-  const first = map.getByRole('list', { name: 'Search results' }).getByRole('link').first();
-  await expect(first).toContainText("A service's stable address");
-  await expect(first).toHaveAttribute('href', /read\/names-and-vips\.html#step-\d+$/);
+  expect(new Set(await picturesIn(map)).size).toBe(12);
+  await expect(map.getByRole('region', { name: 'Raft consensus' }).getByRole('button').first()).toBeInViewport();
+  await expect(map.getByRole('region', { name: 'Your lessons' })).toBeHidden();
+  await map.getByRole('region', { name: 'Troubleshooting exercises' }).getByRole('button', { name: /^Easy/ }).click();
+  await expect(page).toHaveURL(/lesson=incident-\d+-easy/);
+});
+
+test("the scenarios' pictures load with their dialog, in the page's theme @long", async ({ swarm, page }) => {
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await swarm.open();
+  await page.waitForLoadState('networkidle');
+  expect(requested.join()).not.toContain('.webp');
+  await swarm.scenarioButton.click();
+  for (const address of await picturesIn(page.getByRole('dialog'))) expect(address).toContain('.dark');
 });
 
 const essentials = paths[0]!.chapters[0]!.lessons;
@@ -61,7 +82,6 @@ test('a progress file is merged, and the course continues from it @long', async 
   await swarm.open();
   await page.getByRole('button', { name: 'Learn' }).click();
   const map = page.getByRole('dialog', { name: 'Learn' });
-  await map.locator('summary', { hasText: 'Services and scheduling' }).click();
   await expect(map.getByRole('button', { name: /^Drain.*\(done\)/ })).toBeVisible();
 
   const input = map.getByRole('region', { name: 'Your progress' }).locator('input');
@@ -76,7 +96,7 @@ test('a progress file is merged, and the course continues from it @long', async 
   };
   await input.setInputFiles(asFile(JSON.stringify(progress)));
   await expect(map).toContainText('In total: 2.');
-  await expect(map.getByRole('region', { name: 'Essentials', exact: true })).toContainText('1/12');
+  await expect(map.getByRole('button', { name: /^Deploy a stack.*\(done\)/ })).toBeVisible();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     map.getByRole('button', { name: 'Export progress' }).click(),
@@ -114,7 +134,9 @@ test('terms and the quorum table work by keyboard @long', async ({ swarm }) => {
   await expect(term).toBeFocused();
   await term.press('Enter');
   await page.getByRole('button', { name: 'Open the glossary' }).press('Enter');
-  await expect(page.getByRole('searchbox')).toBeFocused();
+  await expect(page.getByRole('dialog', { name: 'Glossary' }).getByRole('term').first()).toHaveText('Agent');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('combobox')).toBeFocused();
   await page.keyboard.type('4789');
-  await expect(page.getByRole('dialog', { name: 'Glossary' }).getByRole('term')).toHaveText(['Swarm ports', 'VXLAN']);
+  await expect(page.getByRole('option', { name: /^Glossary VXLAN/ })).toBeVisible();
 });

@@ -118,6 +118,5 @@ test('a course that was finished without the puzzles stays finished @long', asyn
   await swarm.open();
   await press(swarm, 'Learn');
   await expect(swarm.page.getByRole('dialog')).toContainText('You have completed the course.');
-  await swarm.page.locator('summary', { hasText: 'Raft puzzles' }).click();
   await expect(swarm.page.getByRole('region', { name: 'Raft puzzles' })).toContainText('0/7');
 });

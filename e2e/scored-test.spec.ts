@@ -207,6 +207,5 @@ test('the course map shows the best score, and only a passed test as done @long'
   const stored = JSON.stringify({ results: { [id]: result } });
   await page.addInitScript((text) => localStorage.setItem('swarmscope.lessons', text), stored);
   await swarm.openRunning('./?lesson=none');
-  await page.locator('summary', { hasText: 'Services and scheduling' }).click();
   await expect(page.getByRole('button', { name: `${title} (started) Best: 62%` })).toBeVisible();
 });

@@ -148,7 +148,9 @@ test('a lesson is played before it is shared, and a problem leads to its line @l
   const source = page.getByLabel('Markdown of the lesson');
   const link = page.getByLabel('Link to this assignment');
   await swarm.open();
-  for (const name of ['Teach', 'Edit a copy']) await button(page, name).click();
+  await button(page, 'Teach').click();
+  await page.getByLabel('Starting from:').selectOption({ label: 'Swarm in ten minutes' });
+  await button(page, 'Make a lesson').click();
   await source.fill(LESSON + action + goal);
   for (const name of ['Teach', 'Share as an assignment']) await button(page, name).click();
   await expect(page.getByRole('dialog')).toContainText(/Line 11, step “Look”: .*“Two run”.*wbe/, { timeout: 60_000 });

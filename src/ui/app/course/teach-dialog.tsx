@@ -18,7 +18,7 @@ import { Failure } from '../../player/controls/file-controls.tsx';
 import { openAssignment } from '../../player/homework/open-assignment.ts';
 import { forSharing, markShared, saveAssignment, useOwnAssignments } from '../../player/homework/own-assignments.ts';
 import { tidied } from '../../player/store/user-lessons.ts';
-import { closeDialog, openDialog } from '../../state/dialog.ts';
+import { closeDialog } from '../../state/dialog.ts';
 import { presentLesson } from './present-lesson.ts';
 
 export default function TeachDialog(): JSX.Element {
@@ -42,10 +42,10 @@ export default function TeachDialog(): JSX.Element {
             <PresenterSection />
           </div>
           <div className="min-w-0">
-            <LabSheets />
+            <LessonsToEdit onPresent={presentLesson} onShare={(lesson) => share(assignmentOf(lesson))} />
             <AssignmentList onEdit={edit} onShare={share} onGrade={openClassResults} />
             <Grading />
-            <LessonsToEdit onPresent={presentLesson} onShare={(lesson) => share(assignmentOf(lesson))} />
+            <p className="mt-4 border-t border-line pt-3 text-t2">{t`Open, in the top bar, takes your lab sheets, talks, lessons and assignments.`}</p>
           </div>
         </div>
       </Dialog>
@@ -93,16 +93,6 @@ function assignmentOf(lesson: Lesson): Assignment {
   const assignment = known ?? newAssignment(tidied(lesson).title, [currentItem(lesson.id, [lesson])!]);
   saveAssignment(assignment);
   return assignment;
-}
-
-function LabSheets(): JSX.Element {
-  return (
-    <section aria-labelledby="lab-sheets" className="mb-4">
-      <h3 id="lab-sheets" className="mb-1 font-[650]">{t`Your lab sheets`}</h3>
-      <p className="mb-2 text-t2">{t`Any Markdown tutorial runs beside the cluster as it is: commands get Run, and files get Save.`}</p>
-      <Button onClick={() => openDialog('sheet')}>{t`Open a lab sheet`}</Button>
-    </section>
-  );
 }
 
 function Grading() {

@@ -6,14 +6,13 @@ import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { lineField } from '../../player/controls/editor-fields.tsx';
-import { Failure, FileInput } from '../../player/controls/file-controls.tsx';
+import { Failure } from '../../player/controls/file-controls.tsx';
 import { useHomework } from '../../player/homework/homework-store.ts';
 import { hasStudent, linkedLessonOf } from '../../player/homework/practice.ts';
-import { openLessonOrAssignment } from '../../player/homework/received-assignment.ts';
 import { openLesson } from '../../player/play/open-lesson.ts';
 import { SavedFileReport } from '../../player/playtest/saved-file-report.tsx';
-import { courseChapters, lessonSources } from '../../player/store/course.ts';
-import { type FileFailure, openLessonFile, saveAsFile } from '../../player/store/lesson-files.ts';
+import { lessonSources, summaries } from '../../player/store/course.ts';
+import { saveAsFile } from '../../player/store/lesson-files.ts';
 import {
   deleteUserLesson,
   draftProblem,
@@ -23,19 +22,14 @@ import {
 } from '../../player/store/user-lessons.ts';
 import { editMarkdown, editUserLesson, recordLesson } from './lesson-recorder.ts';
 
-/** The list in Learn. Released versions had Make a lesson here, so it stays. */
+/** The list in Learn. */
 export function LessonsToTake(): JSX.Element {
   const own = useUserLessons((state) => state.lessons);
   // A student who continued here would do work that is not handed in.
   const assigned = useHomework((state) => state.homework)
     .filter(hasStudent)
     .map((one) => linkedLessonOf(one, own));
-  return (
-    <UserLessonList lessons={own.filter((lesson) => !assigned.includes(lesson))} controls={() => null}>
-      <RecordForm />
-      <OpenFile open={openLessonOrAssignment} />
-    </UserLessonList>
-  );
+  return <UserLessonList lessons={own.filter((lesson) => !assigned.includes(lesson))} />;
 }
 
 /** The list in Teach. */
@@ -76,31 +70,29 @@ export function LessonsToEdit({
           <SavedFileReport lesson={saved} />
         </div>
       )}
+      <p className="mb-2 text-t2">{t`Record what you do in a cluster, or edit a copy of a built-in lesson.`}</p>
       <RecordForm />
-      <TemplateForm />
-      <OpenFile open={openLessonFile} />
     </UserLessonList>
   );
 }
 
 function UserLessonList(props: {
   lessons: readonly Lesson[];
-  controls: (lesson: Lesson) => ReactNode;
-  children: ReactNode;
+  controls?: (lesson: Lesson) => ReactNode;
+  children?: ReactNode;
 }) {
   const { lessons, controls, children } = props;
   const [removed, setRemoved] = useState<Lesson | null>(null);
   const title = removed ? tidied(removed).title : '';
+  if (lessons.length === 0 && !removed && !children) return null;
   return (
-    <section aria-labelledby="own-lessons" className="mt-4">
-      <h3 id="own-lessons" tabIndex={-1} className="mb-1 font-[650] outline-none">
-        {t`Your lessons`}
-      </h3>
+    <section aria-labelledby="own-lessons" className="mb-4">
+      <h3 id="own-lessons" className="mb-1 font-[650]">{t`Your lessons`}</h3>
       {lessons.length > 0 && (
         <ul className="mb-3 border-t border-line">
           {lessons.map((lesson) => (
             <UserLesson key={lesson.id} lesson={lesson} onRemoved={setRemoved}>
-              {controls(lesson)}
+              {controls?.(lesson)}
             </UserLesson>
           ))}
         </ul>
@@ -149,6 +141,8 @@ function UserLesson(props: { lesson: Lesson; onRemoved: (lesson: Lesson) => void
 }
 
 const here = 'here';
+/** Begins the value of a lesson to copy, since a lesson and a scenario can have the same name. */
+const COPY = 'copy:';
 
 function RecordForm() {
   const [failure, setFailure] = useState('');
@@ -156,6 +150,7 @@ function RecordForm() {
   const id = useId();
   const submit = (event: FormEvent) => {
     event.preventDefault();
+    if (from.startsWith(COPY)) return editMarkdown(lessonSources.get(from.slice(COPY.length))!);
     recordLesson(scenarios.find(({ name }) => name === from) ?? null).catch((error: Error) =>
       setFailure(error.message),
     );
@@ -168,58 +163,22 @@ function RecordForm() {
       </label>
       <select id={id} value={from} onChange={(event) => setFrom(event.target.value)} className={lineField}>
         <option value={here}>{t`The current cluster`}</option>
-        {scenarios.map(({ name, title }) => (
-          <option key={name} value={name}>
-            {title}
-          </option>
-        ))}
+        <optgroup label={t`Scenarios`}>
+          {scenarios.map(({ name, title }) => (
+            <option key={name} value={name}>
+              {title}
+            </option>
+          ))}
+        </optgroup>
+        <optgroup label={t`A copy of a lesson`}>
+          {summaries.map(({ id, title }) => (
+            <option key={id} value={COPY + id}>
+              {title}
+            </option>
+          ))}
+        </optgroup>
       </select>
       <Failure message={failure} />
     </form>
-  );
-}
-
-/** Starts a lesson as a copy of one from the course. */
-function TemplateForm() {
-  const lessons = courseChapters.flatMap((chapter) => chapter.lessons);
-  const [chosen, setChosen] = useState(lessons[0]!.id);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    editMarkdown(lessonSources.get(chosen)!);
-  };
-  return (
-    <form onSubmit={submit} className="mt-2 flex flex-wrap items-center gap-2">
-      <Button type="submit">{t`Edit a copy`}</Button>
-      <select
-        aria-label={t`Lesson to use as a template`}
-        value={chosen}
-        onChange={(event) => setChosen(event.target.value)}
-        className={`${lineField} max-w-full`}
-      >
-        {lessons.map(({ id, title }) => (
-          <option key={id} value={id}>
-            {title}
-          </option>
-        ))}
-      </select>
-    </form>
-  );
-}
-
-function OpenFile({ open }: { open: (file: Blob, name: string) => Promise<FileFailure | null> }) {
-  const [failure, setFailure] = useState<FileFailure | null>(null);
-  const id = useId();
-  const source = failure?.source;
-  return (
-    <>
-      <label htmlFor={id} className="mt-3 mb-1 block text-t2">{t`Open a lesson that came as a file`}</label>
-      <FileInput
-        id={id}
-        onFile={(file, name) => open(file, name).then(setFailure)}
-        className="block w-full text-small text-t2 file:mr-3 file:h-8 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 phone:file:h-11"
-      />
-      <Failure message={failure?.message} />
-      {source !== undefined && <Button onClick={() => editMarkdown(source)}>{t`Fix it in the editor`}</Button>}
-    </>
   );
 }

@@ -1,34 +1,14 @@
-/** The part of the Teach dialog that starts a presentation: a talk, a scene, or the teacher's own file. */
+/** The part of the Teach dialog that starts a presentation: a talk, a scene, or the current cluster. */
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
-import { type JSX, useState } from 'react';
-import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
-import { BadLesson } from '../../../course/format/markdown/mistake.ts';
-import { readTalk } from '../../../course/talks/read-talk.ts';
+import type { JSX } from 'react';
 import { talkOfScene } from '../../../course/talks/talk.ts';
-import { decodeTextOrNull } from '../../../lib/decode-text.ts';
 import { Button } from '../../components/button.tsx';
 import { downloadText } from '../../components/download.ts';
-import { Failure, OpenButton } from '../../player/controls/file-controls.tsx';
 import { sceneSource, sceneSummaries, sceneWithId, shippedTalks, talkSource } from './catalogue.ts';
 import { beginTalk, startPresenting } from './presenter-state.ts';
 
-/** Presents the file, or returns why it cannot. */
-async function presentFile(file: Blob): Promise<string | null> {
-  if (file.size > MAX_LESSON * 4) return t`This file is too large.`;
-  const source = decodeTextOrNull(new Uint8Array(await file.arrayBuffer()));
-  if (source === null) return t`This file is not UTF-8 text. Save it with the encoding UTF-8.`;
-  try {
-    beginTalk(readTalk(source, 'own', sceneWithId));
-    return null;
-  } catch (error) {
-    if (error instanceof BadLesson) return error.message;
-    throw error;
-  }
-}
-
 export function PresenterSection(): JSX.Element {
-  const [failure, setFailure] = useState<string | null>(null);
   return (
     <section aria-labelledby="presenting">
       <h3 id="presenting" className="mb-1 font-[650]">{t`Talks and scenes`}</h3>
@@ -44,11 +24,7 @@ export function PresenterSection(): JSX.Element {
           />
         ))}
       </ul>
-      <div className="mb-2 flex flex-wrap gap-2">
-        <OpenButton onFile={async (file) => setFailure(await presentFile(file))}>{t`Present your own file`}</OpenButton>
-        <Button onClick={startPresenting}>{t`Present to a class`}</Button>
-        <Failure message={failure} />
-      </div>
+      <Button className="mb-2" onClick={startPresenting}>{t`Present to a class`}</Button>
       <ul aria-label={t`Scenes`} className="border-t border-line">
         {sceneSummaries.map(({ id, title }) => (
           <Entry

@@ -1,22 +1,18 @@
-/** Lists the teacher's assignments, with controls to make one, to open one from a file and to restore a deleted one. */
+/** Lists the teacher's assignments, with controls to make one and to restore a deleted one. */
 import { t } from '@lingui/core/macro';
 import { Pencil, Trash2 } from 'lucide-react';
 import { type FormEvent, type JSX, useState } from 'react';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
-import { writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { Button } from '../../../components/button.tsx';
 import { lineField } from '../../../player/controls/editor-fields.tsx';
-import { Failure, OpenButton } from '../../../player/controls/file-controls.tsx';
-import { readAssignmentFile } from '../../../player/homework/assignment-transfer.ts';
 import {
   deleteAssignment,
   deleteForGood,
-  markShared,
   saveAssignment,
   useOwnAssignments,
 } from '../../../player/homework/own-assignments.ts';
 import { MAX_TITLE } from './assignment-editor.tsx';
-import { newAssignment, withSources } from './assignment-edits.ts';
+import { newAssignment } from './assignment-edits.ts';
 
 type Action = (assignment: Assignment) => void;
 
@@ -73,7 +69,6 @@ export function AssignmentList({
         })}
       </ul>
       <NewForm onMade={onEdit} />
-      <OpenCopy />
     </section>
   );
 }
@@ -109,39 +104,5 @@ function NewForm({ onMade }: { onMade: Action }) {
       />
       <Button type="submit">{t`Make an assignment`}</Button>
     </form>
-  );
-}
-
-/** Opens the file that a teacher has kept. It replaces another version of the same assignment only on request. */
-function OpenCopy() {
-  const [failure, setFailure] = useState('');
-  const [rival, setRival] = useState<Assignment | null>(null);
-  const keep = (assignment: Assignment): void => {
-    saveAssignment(assignment);
-    markShared(assignment.id);
-    setRival(null);
-  };
-  const open = async (file: Blob): Promise<void> => {
-    const read = await readAssignmentFile(file);
-    setFailure(typeof read === 'string' ? read : '');
-    if (typeof read === 'string') return setRival(null);
-    const opened = withSources(read);
-    const { assignments, deleted } = useOwnAssignments.getState();
-    const stored = [...assignments, ...deleted].find(({ id }) => id === opened.id);
-    if (stored && writeAssignment(stored) !== writeAssignment(opened)) setRival(opened);
-    else keep(opened);
-  };
-  const title = rival?.title ?? '';
-  return (
-    <>
-      <OpenButton onFile={open}>{t`Open an assignment file`}</OpenButton>
-      <Failure message={rival ? t`This browser has another version of “${title}”.` : failure} />
-      {rival && (
-        <div className="flex flex-wrap gap-2">
-          <Button variant="danger" onClick={() => keep(rival)}>{t`Replace it with the file`}</Button>
-          <Button onClick={() => setRival(null)}>{t`Cancel`}</Button>
-        </div>
-      )}
-    </>
   );
 }

@@ -6,7 +6,6 @@ import { type CoursePath, essentials, requiredLessons } from '../../../player/st
 import type { Progress } from '../../../player/store/progress.ts';
 import { lessonToContinue, standingIn } from '../../../player/store/standing.ts';
 import { durationText } from './duration-text.ts';
-import { ProgressBar } from './progress-bar.tsx';
 
 export function PathProgress({
   path: { title, lessons },
@@ -21,7 +20,9 @@ export function PathProgress({
   return (
     <div className="grid gap-1 text-small text-t2">
       <span className="font-semibold text-t1">{t`${title}: ${done} of ${total} completed`}</span>
-      <ProgressBar standing={standing} />
+      <div aria-hidden="true" className="h-1 overflow-hidden rounded-full bg-line">
+        <div className="h-full bg-accent" style={{ width: `${(100 * done) / total}%` }} />
+      </div>
       <span>{done === 0 || done === total ? t`About ${time} in total` : t`About ${left} left of ${time}`}</span>
     </div>
   );
