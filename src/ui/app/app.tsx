@@ -20,7 +20,6 @@ import { useGuide } from '../state/guide.ts';
 import { isScormPackage } from '../state/is-scorm-package.ts';
 import { useOpening } from '../state/opening.ts';
 import { useSettings } from '../state/settings.ts';
-import { useTour } from '../state/tour-state.ts';
 import { Desktop } from './desktop.tsx';
 import { DialogLoading } from './dialog-loading.tsx';
 import { DownloadNotice } from './download-notice.tsx';
@@ -36,7 +35,6 @@ import {
   Presenter,
   RescuedTexts,
   RestoreNotice,
-  Tour,
   WatchedRunBar,
   watchWorker,
 } from './lazy-parts.ts';
@@ -112,7 +110,6 @@ function Overlays() {
   const awaitsScene = useActivity(
     ({ hidesCluster, activity }) => hidesCluster && ['talk', 'comparison'].includes(activity.kind),
   );
-  const hasTour = useTour((state) => state.stop !== null);
   return (
     <>
       {hasMenu && (
@@ -150,11 +147,6 @@ function Overlays() {
         </ErrorBoundary>
       )}
       <Suspense fallback={null}>{saveFailure && <NotSavedNotice {...saveFailure} />}</Suspense>
-      {hasTour && (
-        <ErrorBoundary>
-          <Tour />
-        </ErrorBoundary>
-      )}
       {crash && <CrashDialog crash={crash} />}
     </>
   );

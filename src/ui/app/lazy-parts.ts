@@ -63,7 +63,6 @@ export const NotSavedNotice = lazyWithRetry(
 );
 export const RestoreNotice = lazyWithRetry(prefetched(() => import('../features/sharing/autosave/restore-notice.tsx')));
 export const RescuedTexts = lazyWithRetry(prefetched(() => import('../features/terminal/editor/rescued-texts.tsx')));
-export const Tour = lazyWithRetry(prefetched(() => import('../features/tour/tour.tsx')));
 
 // These are not prefetched. The course is large, and many visitors never open it.
 export const LessonPanel = lazyWithRetry(() => import('./lesson-column.tsx'));

@@ -8,11 +8,9 @@ import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { Checkbox } from '../../components/fields.tsx';
 import { shortcutName } from '../../components/shortcut.ts';
-import { useCapability } from '../../state/capabilities.ts';
 import { closeDialog, openDialog } from '../../state/dialog.ts';
 import { MANUAL_PAGES } from '../../state/manual.ts';
 import { changeSettings, useSettings } from '../../state/settings.ts';
-import { beginTour } from '../../state/tour-state.ts';
 import { hasOwnWorker } from '../../state/worker-client.ts';
 
 const keyNames: Readonly<Record<string, string>> = {
@@ -29,7 +27,6 @@ const spokenKeys: Readonly<Record<string, string>> = { '←': t`left`, '→': t`
 
 export default function HelpDialog() {
   const singleKeys = useSettings((state) => state.singleKeys);
-  const hasScenarios = useCapability('scenarios');
   return (
     <Dialog title={t`Help and shortcuts`} onClose={() => closeDialog()} width="w-[760px]">
       <div className="space-y-2 text-t2">
@@ -44,7 +41,6 @@ export default function HelpDialog() {
           <li>{t`Drag the scrubber to go back in time. Timeline has stepping, bookmarks and branches; Events lists everything that happened.`}</li>
         </ul>
         <p className="flex flex-wrap items-center gap-x-3 gap-y-2 pt-1">
-          {hasScenarios && <Button onClick={beginTour}>{t`Take the tour`}</Button>}
           <Button onClick={() => openDialog('palette')}>{t`Search`}</Button>
           <ManualLink page={MANUAL_PAGES.index}>{t`Manual`}</ManualLink>
           <ManualLink page={MANUAL_PAGES.differences}>{t`Differences from Docker`}</ManualLink>

@@ -17,7 +17,6 @@ import {
   Redo2,
   RotateCcw,
   Search,
-  Signpost,
   Sun,
 } from 'lucide-react';
 import { retrying } from '../../../lib/retry.ts';
@@ -33,13 +32,11 @@ import { openDialog } from '../../state/dialog.ts';
 import { changeSettings } from '../../state/settings.ts';
 import { changeTerminalTextSize, nextTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { chooseTheme } from '../../state/theme.ts';
-import { beginTour } from '../../state/tour-state.ts';
 
 export function MoreMenu({ iconOnly, hasTeach }: { iconOnly: boolean; hasTeach: boolean }) {
   return (
     <Menu
       variant="quiet"
-      data-tour="more"
       placement="bottom end"
       sections={() => sections(hasTeach)}
       {...(iconOnly ? { icon: Ellipsis, 'aria-label': t`More` } : { children: t`More` })}
@@ -102,7 +99,6 @@ function sections(hasTeach: boolean): MenuSection[] {
     },
     {
       items: [
-        ...ifSimulated({ label: t`Take the tour`, icon: Signpost, onAction: beginTour }),
         {
           label: t`Help and shortcuts`,
           icon: CircleQuestionMark,

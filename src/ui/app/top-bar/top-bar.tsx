@@ -102,7 +102,6 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
         <>
           <Button
             {...dialogButton}
-            data-tour="learn"
             onClick={() => openDialog('lessons')}
             {...(iconsOnly ? { icon: BookOpen, 'aria-label': t`Learn` } : { children: t`Learn` })}
           />

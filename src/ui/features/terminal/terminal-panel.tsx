@@ -82,7 +82,7 @@ export function TerminalPanel({
     };
   }, [host, sessionNumber]);
   return (
-    <section aria-label={t`Terminals`} data-tour="terminal" className="relative flex h-full flex-col bg-stage">
+    <section aria-label={t`Terminals`} className="relative flex h-full flex-col bg-stage">
       {children}
       <div
         id="terminal-tabs"

@@ -35,7 +35,7 @@ export function TimeBar({ phone = false, isLow = false }: Pick<ScrubberProps, 'p
   const isWorking = useDock((state) => shownLayout(state) === 'work' && (!state.step || state.rows === null));
   const windowHeight = useWindowHeight();
   return (
-    <section aria-label={t`Time`} data-tour="time" className="flex-none border-t border-line bg-chrome">
+    <section aria-label={t`Time`} className="flex-none border-t border-line bg-chrome">
       <Scrubber phone={phone} isLow={isLow} mayGrow={!phone && !(isWorking && windowHeight < SHORT_WINDOW)}>
         <PanelButtons />
       </Scrubber>
