@@ -1,0 +1,142 @@
+/**
+ * Tells by its content what a user has opened, dropped or pasted. A damaged file is still recognised, so that the reader
+ * of its format can name the mistake. A file's name decides only what the content leaves open.
+ */
+import { composeText } from '../../stacks/docker-output/compose-text.ts';
+import { objectOfRow } from '../../stacks/docker-output/listings.ts';
+import { cleanPastedText } from '../../stacks/docker-output/pasted-text.ts';
+import { isSheet, splitFrontMatter } from '../sheets/is-sheet.ts';
+
+export type Kind =
+  | 'cluster'
+  /** A link to a Swarmscope page, wherever that is hosted. */
+  | 'link'
+  /** The address of a file, or those of a stack file and its overrides. */
+  | 'address'
+  | 'cast'
+  | 'stack'
+  /** What docker prints about a real swarm. */
+  | 'swarm'
+  | 'sheet'
+  /** Also a scene, which has the same format. */
+  | 'lesson'
+  | 'talk'
+  | 'assignment'
+  | 'results'
+  | 'progress';
+
+export interface Recognised {
+  kind: Kind;
+  /** Empty for pasted text, and for what several files make up. */
+  path: string;
+  text: string;
+}
+
+/** The outer formats come first, because a result holds lessons and clusters. */
+const JSON_MARKS: readonly (readonly [Kind, RegExp])[] = [
+  ['results', /"swarmscopeResult"\s*:/],
+  ['progress', /"swarmscopeProgress"\s*:/],
+  ['lesson', /"swarmscopeLesson"\s*:/],
+  ['cluster', /"swarmscope"\s*:\s*\d/],
+  ['cast', /^(?=.*"version"\s*:\s*\d)(?=.*"(width|term)"\s*:|.*\n\[\d)/],
+];
+const PAGE_QUERY =
+  /^([^?]*(\/|\.html)|https?:\/\/[^/?]+)?\?(.*&)?(lesson|sheet|homework|talk|scene|compare|start|stack)=/;
+const ADDRESS = /^(\w+:\/\/|\.{0,2}\/|[\w-]+(\.[\w-]+)+(:\d+)?\/)|\.(ya?ml|md|markdown|txt|json)$/i;
+/** Inspect output, JSON lines and `--pretty` pages. */
+const INSPECTED = /["“](TaskTemplate|Availability|Replicas)["”]\s*:|^[ \t]*(Service Mode|Joined at):/m;
+/** A command that does more than describe a swarm. */
+const INSTRUCTION = /\bdocker(-machine|-compose)? (?!(\w+ )?(ls|list|ps|inspect|info|version|services)\b)[a-z]/;
+const FENCE = /^ *(```|~~~)/m;
+
+export const isMarkdownName = (name: string): boolean => /\.(md|mdx|markdown)$/i.test(name);
+export const isYamlName = (name: string): boolean => /\.ya?ml$/i.test(name);
+
+/** Returns what the text can be, the likeliest first. With several kinds, the user has to choose. Pasted text has no name. */
+export function recognise(given: string, name = ''): Kind[] {
+  const text = cleanPastedText(given);
+  const trimmed = text.trim();
+  if (trimmed === '') return [];
+  const isJson = /^(\{(?![%{:])|\[\s*[{"])/.test(trimmed);
+  const own = isJson ? JSON_MARKS.find(([, mark]) => mark.test(trimmed))?.[0] : markdownFormat(text);
+  if (own) return [own];
+  if (!isJson && linkIn(text)) return ['link'];
+  if (!isJson && !name && trimmed.split(/\s+/).every((word) => ADDRESS.test(word))) return ['address'];
+  const compose = composeText(text);
+  const data = compose ? 'stack' : describesSwarm(text) ? 'swarm' : null;
+  if (isJson) return data ? [data] : [];
+  if (data) return dataOrSheet(data, text, compose?.rest ?? text, name);
+  if (/\.(lesson|scene)\.md$/i.test(name) && trimmed.startsWith('---')) return ['lesson'];
+  if (/^<(!doctype|html|\?xml|svg)/i.test(trimmed)) return [];
+  if (FENCE.test(text) || /^(?!#).*\bdocker[ -][a-z]/m.test(text) || isMarkdownName(name)) return ['sheet'];
+  if (isYamlName(name)) return ['stack'];
+  return /^$|\.txt$/i.test(name) && /^#+ \S/m.test(text) ? ['sheet'] : [];
+}
+
+function markdownFormat(text: string): Kind | undefined {
+  if (isSheet(text)) return undefined;
+  const { front } = splitFrontMatter(text);
+  if (/^(assignment|lessons) *:/m.test(front) || /^swarmscopeAssignment *:/m.test(text)) return 'assignment';
+  return /^(swarmscopeTalk *:|`{3,}(stop|scene) *$)/m.test(text) ? 'talk' : 'lesson';
+}
+
+const describesSwarm = (text: string): boolean =>
+  INSPECTED.test(text) || text.split('\n').some((line) => objectOfRow(line) !== null);
+
+/** A tutorial quotes stack files and listings, and a pasted stack file may come with a few words `around` it. */
+function dataOrSheet(data: Kind, text: string, around: string, name: string): Kind[] {
+  const count = (lines: readonly string[]): number => lines.filter((line) => INSTRUCTION.test(line)).length;
+  // Without fences, the prose after a stack file counts as part of it. Its own commands are indented or in comments.
+  const instructions = Math.max(count(around.split('\n')), count(text.match(/^[^\s#].*/gm) ?? []));
+  const hasHeading = /^#+ (?!docker )\S/m.test(around);
+  if (instructions === 0 && !hasHeading && !(isMarkdownName(name) && around.trim() && FENCE.test(around)))
+    return [data];
+  if (isMarkdownName(name) || instructions > (hasHeading && FENCE.test(around) ? 0 : 4)) return ['sheet'];
+  return isYamlName(name) && !FENCE.test(around) ? [data] : ['sheet', data];
+}
+
+/** Returns the Swarmscope link that is all of the text, or null. A mail program may have wrapped it. */
+export function linkIn(text: string): string | null {
+  const link = cleanPastedText(text)
+    .trim()
+    .replace(/^[<("']+|[>"']+$/g, '')
+    .split('\n')
+    .map((line) => line.trim())
+    .join('');
+  return !/\s/.test(link) && (/^[^#]*#[sa]=/.test(link) || PAGE_QUERY.test(link)) ? link : null;
+}
+
+/** No command and no stack file has a fenced code block at the start of a line, except in a here-document or a text value. */
+export function isTutorial(text: string): boolean {
+  const fence = text.search(FENCE);
+  return fence > 0 && !/<<-? *['"]?\w|^services:/m.test(text.slice(0, fence));
+}
+
+/** Returns all that can be opened among several files. Their stack files count as one, and so do the parts of a swarm. */
+export function recogniseFolder(files: Readonly<Record<string, string>>): Recognised[] {
+  const all = Object.entries(files).flatMap(([path, text]) =>
+    recognise(text, path)
+      .slice(0, 1)
+      .map((kind) => ({ kind, path, text })),
+  );
+  const of = (...kinds: Kind[]): Recognised[] => all.filter(({ kind }) => kinds.includes(kind));
+  // Source code and settings can look like any of these, so here the name counts too.
+  const stacks = of('stack').filter(
+    ({ path, text }) => /\.(ya?ml|json)$/i.test(path) && (composeText(text) || /compose|stack/i.test(path)),
+  );
+  const swarm = of('swarm')
+    .filter(({ path }) => /\.(jsonl?|txt|log|out)$/i.test(path))
+    .map(({ text }) => text)
+    .join('\n');
+  const texts = of('sheet').filter(({ path }) => isMarkdownName(path) || /\.txt$/i.test(path));
+  const sheets = texts.filter(
+    ({ path, text }) =>
+      (texts.length === 1 && isMarkdownName(path)) || /^readme\./i.test(path) || INSTRUCTION.test(text),
+  );
+  return [
+    ...(stacks.length > 0 ? [{ kind: 'stack' as const, path: '', text: '' }] : []),
+    ...(swarm ? [{ kind: 'swarm' as const, path: '', text: swarm }] : []),
+    ...sheets,
+    ...all.filter(({ kind }) => !['stack', 'swarm', 'sheet'].includes(kind)),
+  ];
+}
