@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { ASSIGNMENT } from '../src/testing/walk/walk.ts';
 import { ActivityPage } from './support/activity-page.ts';
 import { HomeworkPage } from './support/homework-page.ts';
+import { openFile } from './support/open.ts';
 import { SwarmPage, test } from './support/swarm-page.ts';
 
 const CREATE = 'docker service create -d --name mine nginx:1.26';
@@ -226,10 +227,7 @@ test('at the limit of its history, a cluster starts over with its files @long', 
   const session = JSON.parse(file);
   const filler = { kind: 'abandon', at: session.at, after: session.executed };
   session.inputs.push(...Array(49_990).fill(filler));
-  await page.getByRole('button', { name: 'Share this moment' }).click();
-  await page
-    .getByLabel('Open a session')
-    .setInputFiles({ name: 'long.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(session)) });
+  await openFile(page, { name: 'long.json', text: JSON.stringify(session) });
   await expect(page.getByRole('dialog')).toBeHidden();
   await swarm.run('node1', 'for n in $(seq 20); do docker config create c$n note.txt; done');
   const notice = page.getByRole('complementary', { name: 'Autosave' });

@@ -1,5 +1,6 @@
 /** Autosave: a killed tab is restored, each tab has its own cluster, and a damaged store does no harm. */
 import { type BrowserContext, expect, type Page } from '@playwright/test';
+import { openFile, showOpen } from './support/open.ts';
 import { SwarmPage, test, waitForAutosave } from './support/swarm-page.ts';
 
 /** Opens the page in another tab. */
@@ -156,7 +157,7 @@ test('a replaced cluster is in sight in the list, and is not called the last one
   await swarm.open('./?start=1+2');
   await swarm.run('node1', 'docker service create -q -d --name mine nginx:1.26');
   await swarm.open('./?start=3+2');
-  await swarm.scenarioButton.click();
+  await showOpen(page);
   const replaced = page.getByRole('region', { name: 'My work' }).getByRole('button', { name: /^1 manager, 2 workers/ });
   await expect(replaced).toBeInViewport();
   await replaced.click();
@@ -175,7 +176,7 @@ test('a URL that names a scenario wins, except on a reload @long', async ({ swar
   await page.evaluate(() => window.swarmscope.ready);
   expect(await hashOf(page)).toBe(hash);
   // The first cluster is still saved.
-  await swarm.scenarioButton.click();
+  await showOpen(page);
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^A first swarm.*--name api/ })
@@ -257,9 +258,7 @@ test('saved work with another outcome opens with its files, and says what differ
   const saved = JSON.parse(await page.evaluate(async () => (await window.swarmscope.share()).file));
   saved.hash = 'another engine';
   const open = async () => {
-    await page.getByRole('button', { name: 'Share this moment' }).click();
-    const file = { name: 'saved.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(saved)) };
-    await page.getByLabel('Open a session').setInputFiles(file);
+    await openFile(page, { name: 'saved.json', text: JSON.stringify(saved) });
     await expect(page.getByRole('dialog')).toBeHidden();
   };
   const notice = page.getByRole('complementary', { name: 'Saved work' });

@@ -1,6 +1,7 @@
 /** A student returns in the same profile: by a link, in a second tab, on plain HTTP and with storage that fails. */
 import { expect } from '@playwright/test';
 import { HomeworkPage } from './support/homework-page.ts';
+import { openFile } from './support/open.ts';
 import { test as base } from './support/swarm-page.ts';
 import {
   labSheet,
@@ -259,7 +260,7 @@ test("a teacher's corrected lesson resumes, and one with other steps says where 
   await third.close();
   delete profile.files['own.md'];
   const fourth = await profile.open(link);
-  await fourth.button('My work').click();
+  await fourth.button('Open a file or My work').click();
   await fourth.page.getByRole('button', { name: /^Own.*step 2/ }).click();
   await expectLessonResumed(fourth);
 });
@@ -306,9 +307,7 @@ test("a sheet's download is work that its link resumes, and deleting a row asks 
   await tab.runBlock('first');
   const download = tab.page.waitForEvent('download');
   await (await tab.myWork()).getByRole('button', { name: /^Download/ }).click();
-  await tab.page.keyboard.press('Escape');
-  await tab.button('Share this moment').click();
-  await tab.page.getByLabel('Open a session').setInputFiles(await (await download).path());
+  await openFile(tab.page, await (await download).path());
   await expect(tab.page.getByRole('dialog')).toBeHidden();
   await tab.close();
   const again = await profile.open(`./?sheet=${TEACHER}lab.md`);

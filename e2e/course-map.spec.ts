@@ -4,9 +4,10 @@ import { expect } from '@playwright/test';
 import { paths } from '../src/course/outline.ts';
 import { courseLessons } from '../src/testing/lessons/course-files.ts';
 import { LessonColumn } from './support/lesson-column.ts';
+import { openFile } from './support/open.ts';
 import { test } from './support/swarm-page.ts';
 
-const asFile = (text: string) => ({ name: 'progress.json', mimeType: 'application/json', buffer: Buffer.from(text) });
+const asFile = (text: string) => ({ name: 'progress.json', text });
 
 test('the intro is offered until a lesson has been opened @long', async ({ swarm }) => {
   const { page } = swarm;
@@ -64,9 +65,8 @@ test('a progress file is merged, and the course continues from it @long', async 
   await map.locator('summary', { hasText: 'Services and scheduling' }).click();
   await expect(map.getByRole('button', { name: /^Drain.*\(done\)/ })).toBeVisible();
 
-  const input = map.getByRole('region', { name: 'Your progress' }).locator('input');
-  await input.setInputFiles(asFile('{"swarmscopeProgress":1,"done":['));
-  await expect(map.getByRole('alert')).toContainText('not a progress file');
+  await openFile(page, asFile('{"swarmscopeProgress":1,"done":['));
+  await expect(page.getByRole('alert')).toContainText('not a progress file');
   const progress = {
     swarmscopeProgress: 1,
     done: ['stack'],
@@ -74,8 +74,10 @@ test('a progress file is merged, and the course continues from it @long', async 
     points: 0,
     last: 'odd-numbers',
   };
-  await input.setInputFiles(asFile(JSON.stringify(progress)));
-  await expect(map).toContainText('In total: 2.');
+  await openFile(page, asFile(JSON.stringify(progress)));
+  await expect(page.getByRole('dialog')).toContainText('In total: 2.');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Learn' }).click();
   await expect(map.getByRole('region', { name: 'Essentials', exact: true })).toContainText('1/12');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -94,11 +96,7 @@ test('terms and the quorum table work by keyboard @long', async ({ swarm }) => {
   const text =
     '---\ntitle: Counting\n---\n\n## Count\n\nIt takes [most of them](#quorum).\n\n```figure\nquorum-table\n```\n';
   await swarm.open();
-  await page.getByRole('button', { name: 'Learn' }).click();
-  await page
-    .getByLabel('Open a lesson that came as a file')
-    .setInputFiles({ name: 'counting.md', mimeType: 'text/markdown', buffer: Buffer.from(text) });
-  await page.getByRole('button', { name: /^Counting/ }).click();
+  await openFile(page, { name: 'counting.md', text }, 'Take the lesson');
 
   const table = page.getByRole('figure');
   await table.getByRole('button', { name: 'Managers: 4' }).press('Enter');

@@ -1,6 +1,7 @@
 /** Records a lesson, previews it, saves it as a file and opens that file elsewhere. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
+import { openFile } from './support/open.ts';
 import { SwarmPage, test } from './support/swarm-page.ts';
 
 const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
@@ -96,16 +97,11 @@ test('recorded actions become a lesson, which can be taken at once or from a fil
   const browser = context.browser()!;
   const other = new SwarmPage(await (await browser.newContext()).newPage());
   await other.open(page.url());
-  await other.page.getByRole('button', { name: 'Learn' }).click();
-  const file = other.page.getByLabel('Open a lesson that came as a file');
   const hostile = { swarmscopeLesson: 1, title: '<img src=x onerror=alert(1)>', about: '', start: 'blank' };
   const step = { title: 'x', text: ['<script>alert(1)</script>'], goals: [{ say: 'x', check: { run: 'alert(1)' } }] };
-  const buffer = Buffer.from(JSON.stringify({ ...hostile, steps: [step] }));
-  await file.setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
+  await openFile(other.page, { name: 'a.json', text: JSON.stringify({ ...hostile, steps: [step] }) });
   await expect(other.page.getByRole('alert')).toContainText('Step 1 has an unknown check: {"run"');
-  await file.setInputFiles(path);
-  await expect(other.page.getByRole('alert')).toBeHidden();
-  await other.page.getByRole('button', { name: /^Less, and then a loss/ }).click();
+  await openFile(other.page, path, 'Take the lesson');
   await take(other);
   expect(other.errors).toEqual([]);
 });
@@ -115,10 +111,7 @@ test('a Markdown file with a mistake is fixed in the editor, and keeps its sourc
   const broken = '---\ntitle: By hand\n---\n<!-- a note -->\n## Look\n\n- A **list**\n\n```do\ndocker node ls\n```\n';
   const fixed = broken.replace('docker', 'node1: docker');
   await swarm.open();
-  await page.getByRole('button', { name: 'Learn' }).click();
-  await page
-    .getByLabel('Open a lesson that came as a file')
-    .setInputFiles({ name: 'a.md', mimeType: 'text/markdown', buffer: Buffer.from(broken) });
+  await openFile(page, { name: 'a.md', text: broken });
   await expect(page.getByRole('alert')).toContainText('Line 10: “docker node ls” is not an action');
   await page.getByRole('button', { name: 'Fix it in the editor' }).click();
   const editor = page.getByRole('region', { name: 'Lesson editor' });

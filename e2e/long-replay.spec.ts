@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { openFile } from './support/open.ts';
 import { SwarmPage, test } from './support/swarm-page.ts';
 
 /** Six days take far longer to replay than any test. */
@@ -18,21 +19,17 @@ async function sessionOf(page: Page, change: object): Promise<string> {
 const endlessLink = async (page: Page): Promise<string> =>
   `1.${deflateRawSync(await sessionOf(page, { at: ENDLESS, executed: 1e12 })).toString('base64url')}`;
 
-async function openFile(page: Page, text: string): Promise<void> {
-  const file = { name: 'session.json', mimeType: 'application/json', buffer: Buffer.from(text) };
-  await page.getByLabel('Open a session').setInputFiles(file);
-}
+const openSaved = (page: Page, text: string): Promise<void> => openFile(page, { name: 'session.json', text });
 
 test('a cancelled or refused file leaves the cluster as it was, and says so', async ({ swarm, page }) => {
   await swarm.open();
   await swarm.run('node1', 'docker service scale -d web=4');
   const before = await swarm.snapshot();
-  await page.getByRole('button', { name: 'Share this moment' }).click();
-  await openFile(page, await sessionOf(page, { at: ENDLESS, executed: 1e12 }));
+  await openSaved(page, await sessionOf(page, { at: ENDLESS, executed: 1e12 }));
   await expect(progress(page)).toContainText('of 144:00:00');
   await progress(page).getByRole('button', { name: 'Cancel' }).click();
   await expect(notice(page)).toContainText('Your cluster was kept');
-  await openFile(page, '{"swarmscope":2}');
+  await openSaved(page, '{"swarmscope":2}');
   await expect(page.getByRole('dialog', { name: 'The session could not be opened' })).toContainText(
     'Your cluster was kept',
   );
@@ -58,8 +55,7 @@ test('a long link with punctuation after it can be cancelled and tried again @lo
 test('a format 1 session that cannot be verified says so @long', async ({ swarm, page }) => {
   const session = JSON.parse(readFileSync('src/testing/testdata/saved-v1/7-session.json', 'utf8'));
   await swarm.open();
-  await page.getByRole('button', { name: 'Share this moment' }).click();
-  await openFile(page, JSON.stringify({ ...session, hash: 'another engine' }));
+  await openSaved(page, JSON.stringify({ ...session, hash: 'another engine' }));
   await expect(notice(page)).toContainText('This cluster could not be verified');
 });
 
@@ -68,11 +64,7 @@ test('cancelling the replay of a lesson’s cluster keeps the user’s cluster @
   await swarm.run('node1', 'docker service scale -d web=4');
   const steps = [{ title: 'First step', text: ['Read me.'] }];
   const file = JSON.stringify({ swarmscopeLesson: 1, title: 'Endless', moment: await endlessLink(page), steps });
-  await page.getByRole('button', { name: 'Learn' }).click();
-  await page
-    .getByLabel('Open a lesson that came as a file')
-    .setInputFiles({ name: 'a.lesson.json', mimeType: 'application/json', buffer: Buffer.from(file) });
-  await page.getByRole('button', { name: /^Endless/ }).click();
+  await openFile(page, { name: 'a.lesson.json', text: file }, 'Take the lesson');
   await progress(page).getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toBeHidden();
   await expect(notice(page)).toContainText('Your cluster was kept');
@@ -135,7 +127,6 @@ test('an edited file is not blamed on the simulator alone @long', async ({ swarm
   await swarm.open();
   const session = JSON.parse(await sessionOf(page, {}));
   session.start.seed += 1;
-  await page.getByRole('button', { name: 'Share this moment' }).click();
-  await openFile(page, JSON.stringify(session));
+  await openSaved(page, JSON.stringify(session));
   await expect(notice(page)).toContainText('or the saved data was edited');
 });

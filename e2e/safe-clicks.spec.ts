@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { HomeworkPage } from './support/homework-page.ts';
 import { LessonColumn } from './support/lesson-column.ts';
+import { showOpen } from './support/open.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const LESSON = `---
@@ -137,7 +138,7 @@ for (const [kind, file] of Object.entries({ 'a plain lesson': LESSON, 'an assign
     await homework.openFromLearn('Scaling');
     await homework.take('Scaling');
     await homework.lesson.button('Leave the lesson').click();
-    await swarm.scenarioButton.click();
+    await showOpen(page);
     await expect(autosaves, 'only the cluster that Grace has just left').toHaveCount(1);
     await page.keyboard.press('Escape');
 
@@ -151,7 +152,7 @@ for (const [kind, file] of Object.entries({ 'a plain lesson': LESSON, 'an assign
     expect(result).toMatchObject({ name: 'Ada Lovelace', formerNames: ['Ada Lovelcae'], percent: 100 });
     await homework.button('Close').click();
     await expect(unsaved).toContainText('draft');
-    await swarm.scenarioButton.click();
+    await showOpen(page);
     await expect(autosaves).toHaveCount(file === LESSON ? 3 : 2);
     await autosaves.nth(1).getByRole('button').first().click();
     await terminal.expectText('Session restored');
@@ -161,7 +162,7 @@ for (const [kind, file] of Object.entries({ 'a plain lesson': LESSON, 'an assign
     for (const name of ['Remove Scaling', 'Delete the work']) await page.getByRole('button', { name }).click();
     await expect(async () => {
       await page.keyboard.press('Escape');
-      await swarm.scenarioButton.click();
+      await showOpen(page);
       await expect(autosaves).toHaveCount(1, { timeout: 2000 });
     }).toPass();
     await page.keyboard.press('Escape');

@@ -12,6 +12,7 @@ import {
   shownFacts,
 } from '../src/testing/saved-work/saved-samples.ts';
 import { ActivityPage } from './support/activity-page.ts';
+import { openFile } from './support/open.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 import { UsedProfile } from './support/used-profile.ts';
 
@@ -82,15 +83,12 @@ const openers = {
   },
   async session(swarm, { path }) {
     await swarm.open();
-    await swarm.page.getByRole('button', { name: 'Share this moment' }).click();
-    await swarm.page.getByLabel('Open a session').setInputFiles(path);
+    await openFile(swarm.page, path);
   },
   async lesson(swarm, { path, facts }) {
     const { page } = swarm;
     await swarm.open();
-    await page.getByRole('button', { name: 'Learn' }).click();
-    await page.getByLabel('Open a lesson that came as a file').setInputFiles(path);
-    await page.getByRole('button', { name: new RegExp(`^${facts.lessonTitle}`) }).click();
+    await openFile(page, path, 'Take the lesson');
     await expectOpenLesson(page, facts);
     // A lesson's clock runs, so go back to where it began.
     await expect.poll(async () => (await swarm.snapshot()).now / 1e6).toBeGreaterThanOrEqual(facts.seconds);
@@ -148,10 +146,11 @@ for (const sample of savedSamples) {
 for (const { fixture, path, facts } of progressSamples) {
   test(`${fixture} is imported whole`, async ({ swarm, page }) => {
     await swarm.open();
+    await openFile(page, path);
+    await expect(page.getByRole('dialog')).toContainText('Progress merged');
+    await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Learn' }).click();
     const progress = page.getByRole('region', { name: 'Your progress' });
-    await progress.locator('input[type=file]').setInputFiles(path);
-    await expect(progress.getByRole('status')).toBeVisible();
     const download = page.waitForEvent('download');
     await progress.getByRole('button', { name: 'Export progress' }).click();
     const { done, steps, points, last } = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
@@ -164,11 +163,7 @@ test('a lesson whose cluster is damaged can still be read @long', async ({ swarm
   const steps = [{ title: 'First step', text: ['Read me.'] }];
   const file = JSON.stringify({ swarmscopeLesson: 1, title: 'Damaged', moment: '2.AAAA', steps });
   await swarm.open();
-  await page.getByRole('button', { name: 'Learn' }).click();
-  await page
-    .getByLabel('Open a lesson that came as a file')
-    .setInputFiles({ name: 'a.lesson.json', mimeType: 'application/json', buffer: Buffer.from(file) });
-  await page.getByRole('button', { name: /^Damaged/ }).click();
+  await openFile(page, { name: 'a.lesson.json', text: file }, 'Take the lesson');
   await expect(page.getByRole('dialog', { name: 'The session could not be opened' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('Read me.');

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
+import { openFile } from './support/open.ts';
 import { PresenterBar } from './support/presenter-bar.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 import { readVideo } from './support/video-file.ts';
@@ -49,10 +50,7 @@ async function openExport(swarm: SwarmPage): Promise<PresenterBar> {
   const presenter = new PresenterBar(page);
   await swarm.openRunning();
   await swarm.run('node1', 'echo mine > own');
-  await button(page, 'Teach').click();
-  const choosing = page.waitForEvent('filechooser');
-  await page.getByText('Present your own file').click();
-  await (await choosing).setFiles({ name: 'talk.md', mimeType: 'text/markdown', buffer: Buffer.from(TALK) });
+  await openFile(page, { name: 'talk.md', text: TALK });
   await presenter.expectAt(1);
   await expect(button(page, 'Export this scene')).toBeHidden();
   for (const position of [2, 3]) {

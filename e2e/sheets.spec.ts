@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { phoneSize } from './support/layout-checks.ts';
+import { openText } from './support/open.ts';
 import { type SwarmPage, test, waitForAutosave } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
@@ -194,12 +195,7 @@ test('on a phone, a pasted sheet gives way to the terminal and returns at the sa
   const { page } = swarm;
   await page.setViewportSize(phoneSize);
   await swarm.open();
-  await swarm.more('Teach');
-  await button(page, 'Open a lab sheet').click();
-  await page
-    .getByLabel("Paste the sheet's text")
-    .fill(`## First\n\n${'Text\n\n'.repeat(40)}## Second\n${fenced('docker node ls')}`);
-  await button(page, 'Open the sheet').click();
+  await openText(page, `## First\n\n${'Text\n\n'.repeat(40)}## Second\n${fenced('docker node ls')}`);
   await button(page, 'Contents').click();
   await page.getByRole('menuitem', { name: 'Second' }).click();
   await expect(cards(page)).toBeInViewport();

@@ -4,23 +4,18 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from '@playwright/test';
 import { PRIVATE_PROJECT } from '../src/testing/fixtures/private-project.ts';
+import { openFile, openFolder, openText } from './support/open.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const STACK = `services:\n  web:\n    image: nginx:1.26\n    deploy:\n      replicas: \${COUNT}\n`;
-
-async function openImport(swarm: SwarmPage): Promise<void> {
-  await swarm.open();
-  await swarm.scenarioButton.click();
-  await swarm.page.getByRole('button', { name: 'Import your stack' }).click();
-}
 
 async function chooseFolder(swarm: SwarmPage, folder: string, files: Record<string, string>): Promise<void> {
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   }
-  await openImport(swarm);
-  await swarm.page.locator('input[webkitdirectory]').setInputFiles(folder);
+  await swarm.open();
+  await openFolder(swarm.page, folder);
 }
 
 const deployed = (swarm: SwarmPage, service: string, replicas: number): Promise<number> =>
@@ -57,9 +52,8 @@ test('an assumption is changed before and after opening, and a refused value sta
 }) => {
   const { page } = swarm;
   const field = page.getByRole('textbox', { name: 'COUNT' });
-  await openImport(swarm);
-  const file = { name: 'shop.yml', mimeType: 'text/yaml', buffer: Buffer.from(STACK) };
-  await page.locator('input[type=file]:not([webkitdirectory])').setInputFiles(file);
+  await swarm.open();
+  await openFile(page, { name: 'shop.yml', text: STACK });
   await field.fill('3');
   await page.getByRole('button', { name: /^Import/ }).click();
   await expect(swarm.scenarioButton).toContainText('shop');
@@ -91,12 +85,10 @@ test('an address that fails names its cause @long', async ({ swarm }) => {
   await page.route('**/files/large.yml', (route) => route.fulfill({ body: '#'.repeat(600_000) }));
   await page.route('**/files/page.yml', (route) => route.fulfill({ body: '<!DOCTYPE html>' }));
   await page.route('**/files/down.yml', (route) => route.abort());
-  await openImport(swarm);
-  await page.getByRole('button', { name: 'From an address' }).click();
+  await swarm.open();
   const causes = { missing: 'status 404', large: 'larger than 500 kB', page: 'an HTML page', down: 'not reachable' };
   for (const [name, cause] of Object.entries(causes)) {
-    await page.getByRole('textbox', { name: 'Address' }).fill(`./files/${name}.yml`);
-    await page.getByRole('button', { name: 'Fetch' }).click();
+    await openText(page, `./files/${name}.yml`);
     await expect(page.getByRole('dialog').getByRole('alert')).toContainText(cause);
   }
   // The browser logs each failed request.
@@ -138,5 +130,5 @@ test('an oversized stack file is the only complaint @long', async ({ swarm }, in
   await chooseFolder(swarm, info.outputPath('shop'), { 'big.yml': STACK + '#'.repeat(600_000), '.env': 'COUNT=1\n' });
   const dialog = swarm.page.getByRole('dialog');
   await expect(dialog).toContainText('Skipped: big.yml (over 500 kB)');
-  await expect(dialog.getByRole('alert')).toHaveText('No stack file is among the files that could be read.');
+  await expect(dialog.getByRole('alert')).toContainText('finds nothing to open');
 });

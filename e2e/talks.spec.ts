@@ -6,6 +6,7 @@ import { readTalk } from '../src/course/talks/read-talk.ts';
 import { sceneView } from '../src/course/talks/scene.ts';
 import { positionsOf, questionAt, sceneStop, type Talk } from '../src/course/talks/talk.ts';
 import { shippedScenes, shippedTalks } from '../src/testing/talks/shipped.ts';
+import { openFile } from './support/open.ts';
 import { PresenterBar } from './support/presenter-bar.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
@@ -78,12 +79,6 @@ async function walk(swarm: SwarmPage, talk: Talk): Promise<void> {
   }
 }
 
-async function presentFile({ page }: SwarmPage, source: string): Promise<void> {
-  const choosing = page.waitForEvent('filechooser');
-  await page.getByRole('button', { name: 'Present your own file' }).click();
-  await (await choosing).setFiles({ name: 'talk.md', mimeType: 'text/markdown', buffer: Buffer.from(source) });
-}
-
 test('Page Down alone walks both class plans, and every stop can be read from the back row @long', async ({
   swarm,
 }) => {
@@ -101,9 +96,8 @@ test('the scenes that are in neither plan can be read from the back row @long', 
   );
   const scenes = shippedScenes().filter(({ id }) => !planned.includes(id));
   await swarm.openRunning();
-  await swarm.more('Teach');
   const stops = scenes.map(({ id, title }) => `## ${title}\n\`\`\`stop\nscene: ${id}\n\`\`\`\n`);
-  await presentFile(swarm, `---\ntitle: Others\n---\n${stops.join('')}`);
+  await openFile(swarm.page, { name: 'talk.md', text: `---\ntitle: Others\n---\n${stops.join('')}` });
   await walk(swarm, { id: 'others', title: 'Others', about: '', stops: scenes.map(sceneStop) });
 });
 
@@ -175,10 +169,9 @@ test("a teacher's file is presented once its mistake is fixed @long", async ({ s
   const presenter = new PresenterBar(page);
   const source = readFileSync('src/testing/testdata/saved-talks/1.talk.md', 'utf8');
   await swarm.openRunning();
-  await swarm.more('Teach');
-  await presentFile(swarm, source.replace('wait 2.5', 'sleep 2.5'));
+  await openFile(swarm.page, { name: 'talk.md', text: source.replace('wait 2.5', 'sleep 2.5') });
   await expect(page.getByRole('alert')).toContainText('Line 38: “sleep 2.5” is not an action.');
-  await presentFile(swarm, source);
+  await openFile(swarm.page, { name: 'talk.md', text: source });
   await expect(presenter.slide).toContainText('Today we break containers and nodes.');
   await expect(presenter.slide).not.toContainText('Ask who');
   const talk = readTalk(source, 'own', (id) => shippedScenes().find((scene) => scene.id === id));
@@ -195,9 +188,12 @@ test('a scene whose fault the cluster refuses says so, and shows no answer @long
   const { page } = swarm;
   const presenter = new PresenterBar(page);
   await swarm.openRunning();
-  await swarm.more('Teach');
   const scene = readFileSync('src/content/talks/scenes/en/worker-dies.md', 'utf8');
-  await presentFile(swarm, scene.replace('!power-off node5', '!power-off node9'));
+  await openFile(
+    swarm.page,
+    { name: 'scene.md', text: scene.replace('!power-off node5', '!power-off node9') },
+    'Present it',
+  );
   for (const position of [1, 2]) {
     await presenter.expectAt(position);
     await page.keyboard.press('PageDown');

@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { seriousFindings } from './support/axe.ts';
 import { HomeworkPage } from './support/homework-page.ts';
+import { openFile } from './support/open.ts';
 import { type SwarmPage, test, waitForAutosave } from './support/swarm-page.ts';
 
 const savedFile = (name: string): URL => new URL(`../src/testing/testdata/saved-results/${name}`, import.meta.url);
@@ -15,12 +16,6 @@ const LESSON = '---\ntitle: From afar\n---\n## Look\n\nNothing to do.\n';
 const button = (within: Page | Locator, name: string): Locator => within.getByRole('button', { name, exact: true });
 const dialog = (page: Page, name: string): Locator => page.getByRole('dialog', { name, exact: true });
 const itemsIn = (within: Page | Locator): Locator => within.getByRole('list', { name: 'Items' }).getByRole('listitem');
-
-async function choose(page: Page, name: string, text: string, file = 'a.md'): Promise<void> {
-  const chooser = page.waitForEvent('filechooser');
-  await button(page, name).click();
-  await (await chooser).setFiles({ name: file, mimeType: 'text/markdown', buffer: Buffer.from(text) });
-}
 
 async function download(page: Page): Promise<string> {
   const coming = page.waitForEvent('download');
@@ -75,11 +70,11 @@ test('an assignment is made, reordered and shared, and its file restores it @lon
   await button(page, 'Restore it').click();
   await button(page, 'Delete Raft').click();
   await button(page, 'Delete for good').click();
-  await choose(page, 'Open an assignment file', file);
+  await openFile(page, { name: 'a.md', text: file }, 'Add it to Teach');
   await expect(button(page, 'Share Raft')).toBeVisible();
-  await choose(page, 'Open an assignment file', file.replace('title: Raft', 'title: Other'));
-  await expect(page.getByRole('alert')).toContainText('another version');
-  await button(page, 'Cancel').click();
+  await openFile(page, { name: 'a.md', text: file.replace('title: Raft', 'title: Other') }, 'Add it to Teach');
+  await expect(dialog(page, 'Open')).toContainText('another version');
+  await button(page, "Keep this browser's version").click();
   await button(page, 'Share Raft').click();
   await expect(page.getByLabel('Link to this assignment')).toHaveValue(link);
   await button(page, 'Try as a student').click();
@@ -192,21 +187,14 @@ test('a link keeps the cluster and opens once, also when it is pasted into an op
   await expect(homework).toBeHidden();
 });
 
-test('Learn opens the file of an assignment, and reports one with a mistake @long', async ({ swarm }) => {
+test('Open takes the file of an assignment, and reports one with a mistake @long', async ({ swarm }) => {
   const { page } = swarm;
   const file = `---\nassignment: a\ntitle: Week 1\nlessons: [stack]\n---\n`;
   await swarm.open();
-  await button(page, 'Learn').click();
-  await choose(page, 'Open an assignment', file.replace('stack', 'gone'));
+  await openFile(page, { name: 'a.md', text: file.replace('stack', 'gone') });
   await expect(page.getByRole('alert')).toContainText('has no lesson “gone”');
-  await choose(page, 'Open an assignment', file, 'week.md');
+  await openFile(page, { name: 'week.md', text: file }, 'Do the assignment');
   await expect(dialog(page, 'Week 1')).toContainText('comes from week.md');
-  await page.keyboard.press('Escape');
-  await button(page, 'Learn').click();
-  await page
-    .getByLabel('Open a lesson that came as a file')
-    .setInputFiles({ name: 'b.md', mimeType: 'text/markdown', buffer: Buffer.from(file) });
-  await expect(dialog(page, 'Week 1')).toBeVisible();
 });
 
 test.describe('?lesson=URL', () => {
@@ -287,7 +275,9 @@ test.describe('?lesson=URL', () => {
       await page.goto(`./?lesson=http://${host}/${name}.md`);
       await expect(dialog(page, 'The link could not be opened').getByRole('alert')).toContainText(cause);
     }
-    await choose(page, 'Open an assignment file', LESSON);
+    await button(page, 'Open a file or My work').click();
+    await expect(dialog(page, 'Open')).toBeVisible();
+    await openFile(page, { name: 'a.md', text: LESSON }, 'Do it as an assignment');
     await expect(dialog(page, 'From afar')).toBeVisible();
     expect(page.url()).not.toContain('lesson=');
     // The browser logs the requests that failed.

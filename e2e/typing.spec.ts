@@ -1,5 +1,6 @@
 /** Keys that are meant for the terminal reach it, whatever was clicked last. */
 import { expect } from '@playwright/test';
+import { showOpen } from './support/open.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 }, permissions: ['clipboard-read', 'clipboard-write'] });
@@ -97,8 +98,7 @@ test('a dialog that shows a text field gets the letters, even before its code ha
   await expect(page.getByRole('dialog').locator('input')).toHaveValue('kill node');
   await page.keyboard.press('Escape');
 
-  await swarm.scenarioButton.click();
-  await page.getByText('Import a Compose file or a real swarm').click();
+  await showOpen(page);
   await page.keyboard.type('services: {}');
   await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue('services: {}');
 });

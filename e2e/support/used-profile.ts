@@ -2,6 +2,7 @@
 import { deflateRawSync } from 'node:zlib';
 import { type BrowserContext, expect, type Locator } from '@playwright/test';
 import { ActivityPage } from './activity-page.ts';
+import { showOpen } from './open.ts';
 import { SwarmPage, test } from './swarm-page.ts';
 
 export const assignment = (id: string): string =>
@@ -53,8 +54,7 @@ export class StudentTab extends ActivityPage {
   }
 
   async myWork(): Promise<Locator> {
-    await this.swarm.more('My work');
-    return this.page.getByRole('dialog', { name: 'My work' }).getByRole('listitem');
+    return (await showOpen(this.page)).getByRole('listitem');
   }
 
   async close(): Promise<void> {

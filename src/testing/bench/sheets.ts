@@ -52,10 +52,9 @@ function sheetOf(words: number): string {
 /** A tiny sheet comes first, so that loading the code does not count. */
 async function measure(chrome: Browser, address: string, words: number): Promise<number> {
   const page = await openPage(chrome, address);
-  await page.getByRole('button', { name: 'Teach', exact: true }).click();
-  await page.getByRole('button', { name: 'Open a lab sheet' }).click();
-  await page.getByRole('dialog', { name: 'Open a lab sheet' }).getByRole('textbox').fill(sheetOf(1));
-  await page.getByRole('button', { name: 'Open the sheet' }).click();
+  await page.getByRole('button', { name: 'Open', exact: true }).click();
+  await page.getByRole('dialog', { name: 'Open' }).getByRole('textbox').fill(sheetOf(1));
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
   await page.locator('[data-part]').first().waitFor();
   const ms = await page.evaluate(paste, sheetOf(words));
   await page.close();

@@ -43,7 +43,7 @@ const SHEET = ['src/ui/player/sheet/sheet-activity.ts', 'src/ui/app/sheet-column
 /** Every visit loads these right after its first paint. */
 const AFTER_PAINT = [
   'src/ui/actions/perform.ts',
-  'src/ui/app/new-cluster/page-drops.ts',
+  'src/ui/app/open/page-drops.ts',
   'src/ui/app/silent-worker.tsx',
   'src/ui/app/top-bar/undo-buttons.tsx',
   'src/ui/features/caption/story-parts.ts',

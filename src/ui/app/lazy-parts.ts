@@ -24,13 +24,11 @@ function prefetched<Part>(load: () => Promise<Part>): () => Promise<Part> {
 
 /** A dialog that could not be loaded counts as closed, so that its button tries again. */
 const lazyDialog: typeof lazyWithRetry = (load) => lazyWithRetry(load, closeDialog);
-const NewClusterDialog = lazyDialog(prefetched(() => import('./new-cluster/new-cluster-dialog.tsx')));
 
 export const dialogs: Record<DialogId, ComponentType> = {
   form: lazyDialog(prefetched(() => import('../features/forms/form-dialog.tsx'))),
-  starts: NewClusterDialog,
-  import: NewClusterDialog,
-  'my-work': lazyDialog(prefetched(() => import('../features/sharing/autosave/my-work.tsx'))),
+  starts: lazyDialog(prefetched(() => import('./new-cluster/new-cluster-dialog.tsx'))),
+  open: lazyDialog(prefetched(() => import('./open/open-dialog.tsx'))),
   assumptions: lazyDialog(prefetched(() => import('./new-cluster/assumptions-dialog.tsx'))),
   help: lazyDialog(prefetched(() => import('./top-bar/help-dialog.tsx'))),
   palette: lazyDialog(prefetched(() => import('./palette/palette-dialog.tsx'))),
@@ -38,7 +36,6 @@ export const dialogs: Record<DialogId, ComponentType> = {
   compare: lazyDialog(prefetched(() => import('../features/comparison/compare-dialog.tsx'))),
   lessons: lazyDialog(() => import('./course/chooser-dialog.tsx')),
   puzzles: lazyDialog(() => import('../features/lessons/course-map/puzzles-dialog.tsx')),
-  sheet: lazyDialog(() => import('../features/sheet/open-dialog.tsx')),
   teach: lazyDialog(() => import('./course/teach-dialog.tsx')),
   'assignment-link': lazyDialog(() => import('../features/homework/assignment-link-dialog.tsx')),
   review: lazyDialog(() => import('../features/lessons/review/review-dialog.tsx')),
@@ -84,7 +81,7 @@ export async function loadRemainingParts({ drops }: { drops: boolean }): Promise
     watchWorker(),
     retrying(() => import('../state/heartbeats.ts')).then(({ startHeartbeatLog }) => startHeartbeatLog()),
     retrying(() => import('../features/sharing/asciicast/record-cast.ts')).then(({ startCasts }) => startCasts()),
-    drops && retrying(() => import('./new-cluster/page-drops.ts')).then(({ listenToDrops }) => listenToDrops()),
+    drops && retrying(() => import('./open/page-drops.ts')).then(({ listenToDrops }) => listenToDrops()),
   ]);
   await prefetchTime;
   // Menus and the inspector are one click away from the first screen.

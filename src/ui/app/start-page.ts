@@ -53,7 +53,7 @@ export function startPage(): void {
   if (!isComparisonFrame()) startFollowingLiveHost();
   if (scenarioFailure) openDialog('starts', scenarioFailure);
   // The last cluster is restored first, so that it stays if the stack cannot be imported.
-  if (!isComparisonFrame() && /[?&]stack=/.test(location.search)) void firstPaint.then(() => openDialog('import'));
+  if (!isComparisonFrame() && /[?&]stack=/.test(location.search)) void firstPaint.then(() => openDialog('open'));
   if (!isComparisonFrame()) startSharing();
   if (!isComparisonFrame()) startActivities(booted.first);
   if (!isComparisonFrame()) applyRequestedView(location.search);

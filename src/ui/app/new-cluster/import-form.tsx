@@ -1,43 +1,22 @@
-/** Imports a stack from text, files, a folder or an address, or a real swarm from what docker prints about it. */
+/** The review of a stack or a real swarm, before it replaces the cluster. */
 
 import { plural, t } from '@lingui/core/macro';
-import { Trans } from '@lingui/react/macro';
-import { Files, FolderOpen, Link } from 'lucide-react';
 import { type FormEvent, type JSX, useEffect, useId, useRef } from 'react';
 import type { LeftOut } from '../../../protocol/import.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { Button } from '../../components/button.tsx';
-import type { ChosenFile } from '../../components/chosen-files.ts';
-import { FileButton } from '../../components/file-button.tsx';
 import { NameList, type NameRow } from '../../components/name-list.tsx';
-import { openDialog } from '../../state/dialog.ts';
-import { AssumptionList, fieldLook } from './assumption-list.tsx';
+import { useDialog } from '../../state/dialog.ts';
+import { AssumptionList } from './assumption-list.tsx';
 import { Differences } from './differences.tsx';
 import { FormFooter } from './form-footer.tsx';
-import {
-  cancelImport,
-  chooseStack,
-  confirmImport,
-  forgetSource,
-  importAddresses,
-  importFiles,
-  importLinkedStack,
-  importText,
-  type Source,
-  useImport,
-} from './import-state.ts';
-
-const COMMANDS = [
-  'docker node inspect $(docker node ls -q)',
-  'docker service inspect $(docker service ls -q)',
-  'docker network inspect $(docker network ls -qf driver=overlay)',
-];
+import { backToOpen, chooseStack, confirmImport, type Source, useImport } from './import-state.ts';
+import { useOpen } from './open-state.ts';
 
 export function ImportForm(): JSX.Element {
-  const { text, source, plan, failure, activity } = useImport();
-  useEffect(() => void importLinkedStack(), []);
-  const hasStacks = source !== null && source.stacks.length > 0;
-  const isFirstStep = !plan && !hasStacks;
+  const { source, plan } = useImport();
+  const activity = useOpen((state) => state.activity);
+  const failure = useDialog((state) => state.failure);
   const confirm = useRef<HTMLButtonElement>(null);
   // The control that led to the review has gone, and the focus with it.
   useEffect(() => {
@@ -45,112 +24,20 @@ export function ImportForm(): JSX.Element {
   }, [plan]);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!activity) void (plan ? confirmImport(plan) : importText());
-  };
-  const back = (): void => {
-    if (!isFirstStep) return forgetSource();
-    cancelImport();
-    openDialog('starts');
+    if (plan && !activity) void confirmImport(plan);
   };
   const hint = plan ? t`This replaces the cluster that is running now.` : t`Your files stay in this browser.`;
   return (
     <form onSubmit={submit}>
-      {isFirstStep && <SourceFields />}
       {source && <SourceSummary source={source} />}
       {plan && <Review plan={plan} />}
       <FormFooter failure={failure} hint={activity || hint}>
-        <Button onClick={back}>{t`Back`}</Button>
-        <Button
-          ref={confirm}
-          type="submit"
-          variant="primary"
-          aria-busy={activity !== ''}
-          disabled={!plan && (hasStacks || text.trim() === '')}
-        >
+        <Button onClick={backToOpen}>{t`Back`}</Button>
+        <Button ref={confirm} type="submit" variant="primary" aria-busy={activity !== ''} disabled={!plan}>
           {plan?.notes.length ? t`Import anyway` : t`Import`}
         </Button>
       </FormFooter>
     </form>
-  );
-}
-
-const importChosen = (files: ChosenFile[]): void => void importFiles(Promise.resolve(files));
-
-function SourceFields(): JSX.Element {
-  const { text, address, activity } = useImport();
-  const id = useId();
-  const textField = useRef<HTMLTextAreaElement>(null);
-  const addressField = useRef<HTMLInputElement>(null);
-  const hasAddress = address !== null;
-  useEffect(() => (hasAddress ? addressField : textField).current?.focus(), [hasAddress]);
-  const fetchAddress = (): void => {
-    if (address?.trim()) void importAddresses(address.trim().split(/\s+/));
-  };
-  return (
-    <div className="flex flex-col gap-2">
-      <div className="rounded-card border border-dashed border-line2 p-3">
-        <p className="mb-2 text-t2">
-          <Trans>
-            Drop a stack file or its folder here. Its <code translate="no">.env</code>, configs and override files are
-            used, and whatever is missing is supplied and listed.
-          </Trans>
-        </p>
-        <div className="flex flex-wrap gap-2">
-          <FileButton icon={Files} onChoose={importChosen}>{t`Choose files`}</FileButton>
-          <FileButton icon={FolderOpen} onChoose={importChosen} takes="folder">{t`Choose a folder`}</FileButton>
-          <Button
-            icon={Link}
-            aria-expanded={hasAddress}
-            onClick={() => useImport.setState({ address: hasAddress ? null : '', failure: '' })}
-          >
-            {t`From an address`}
-          </Button>
-        </div>
-        {hasAddress && (
-          <div className="mt-2 flex gap-2">
-            <input
-              ref={addressField}
-              aria-label={t`Address of the stack file`}
-              placeholder="https://github.com/OWNER/REPOSITORY/blob/main/stack.yml"
-              inputMode="url"
-              autoCapitalize="off"
-              spellCheck={false}
-              value={address}
-              onChange={(event) => useImport.setState({ address: event.target.value, failure: '' })}
-              onKeyDown={(event) => {
-                if (event.key !== 'Enter') return;
-                event.preventDefault();
-                fetchAddress();
-              }}
-              className={`${fieldLook} h-8 min-w-0 flex-1 font-mono text-small phone:h-11`}
-            />
-            <Button disabled={address.trim() === ''} onClick={fetchAddress}>{t`Fetch`}</Button>
-          </div>
-        )}
-      </div>
-      <label htmlFor={id} className="mt-1 text-t2">
-        <Trans>
-          Or paste a Compose file, the output of <code translate="no">docker node ls</code> and{' '}
-          <code translate="no">docker service ls</code>, or the output of the commands below.
-        </Trans>
-      </label>
-      <textarea
-        ref={textField}
-        id={id}
-        value={text}
-        readOnly={activity !== ''}
-        onChange={(event) => useImport.setState({ text: event.target.value, failure: '' })}
-        rows={7}
-        spellCheck={false}
-        className={`${fieldLook} w-full py-2 font-mono text-caption`}
-      />
-      <pre
-        translate="no"
-        className="rounded-control bg-raise p-2 font-mono text-caption whitespace-pre-wrap select-all"
-      >
-        {COMMANDS.join('\n')}
-      </pre>
-    </div>
   );
 }
 

@@ -1,19 +1,16 @@
-/**
- * The steps of an import: take a source, choose one of its stacks, review the plan, open it. The state outlives the
- * dialog, so that closing it by accident loses no typing.
- */
+/** The steps of an import: take a source, choose one of its stacks, review the plan, open it. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { ImportRequest } from '../../../protocol/import.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { applyRequestedView } from '../../actions/requested-view.ts';
-import type { ChosenFile } from '../../components/chosen-files.ts';
-import { readFiles } from '../../components/read-files.ts';
-import { closeDialog } from '../../state/dialog.ts';
+import type { ReadFiles } from '../../components/read-files.ts';
+import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
 import { servedSession } from '../../state/server-connection.ts';
 import type { Choices } from './assumption-list.tsx';
 import { fetchStack } from './fetch-stack.ts';
 import { openPlan, readPlan } from './open-plan.ts';
+import { cancelStep, run, useOpen } from './open-state.ts';
 
 /** Files that were chosen, dropped or fetched. */
 export interface Source {
@@ -27,44 +24,28 @@ export interface Source {
 
 interface ImportState {
   text: string;
-  /** Null while its field is hidden. */
-  address: string | null;
   source: Source | null;
   /** The index in `source.stacks`. Null if that is empty. */
   stack: number | null;
   plan: ImportPlan | null;
   choices: Choices;
-  failure: string;
-  /** Says what is being done. Empty when idle. */
-  activity: string;
 }
 
-const unplanned = { plan: null, choices: {}, failure: '' };
-const blank: ImportState = { ...unplanned, text: '', address: null, source: null, stack: null, activity: '' };
+const unplanned = { plan: null, choices: {} };
+const blank: ImportState = { ...unplanned, text: '', source: null, stack: null };
 
 export const useImport = create<ImportState>()(() => blank);
 const { getState: get, setState: set } = useImport;
 
-let job = new AbortController();
-
-/** Runs one step, and cancels the one before it. */
-async function run(activity: string, step: (signal: AbortSignal) => Promise<void>): Promise<void> {
-  job.abort();
-  job = new AbortController();
-  const { signal } = job;
-  set({ activity, failure: '' });
-  try {
-    await step(signal);
-  } catch (error) {
-    if (!signal.aborted) set({ failure: (error as Error).message });
-  }
-  if (!signal.aborted) set({ activity: '' });
-}
+useDialog.subscribe(({ dialog }, before) => {
+  if (before.dialog !== 'open' || dialog === 'open') return;
+  cancelImport();
+  forgetSource();
+});
 
 /** Also forgets the URL's `?stack=`, so that a reload continues whatever the user does next. */
 export function cancelImport(): void {
-  job.abort();
-  set({ activity: '', failure: '' });
+  cancelStep();
   const page = new URL(location.href);
   if (!page.searchParams.has('stack')) return;
   page.search = page.search
@@ -75,10 +56,15 @@ export function cancelImport(): void {
   history.replaceState(history.state, '', page);
 }
 
-/** Returns to the first step. The text and the address stay. */
 export function forgetSource(): void {
-  job.abort();
-  set({ ...unplanned, source: null, stack: null, activity: '' });
+  cancelStep();
+  set(blank);
+}
+
+/** Returns to the dialog's first page. Its text stays. */
+export function backToOpen(): void {
+  forgetSource();
+  openDialog('open');
 }
 
 function request(): ImportRequest {
@@ -93,7 +79,8 @@ function request(): ImportRequest {
 }
 
 async function review(signal: AbortSignal): Promise<ImportPlan> {
-  set({ ...unplanned, activity: t`Trying it on a separate cluster…` });
+  set(unplanned);
+  useOpen.setState({ activity: t`Trying it on a separate cluster…` });
   const plan = await readPlan(request());
   signal.throwIfAborted();
   return plan;
@@ -101,50 +88,47 @@ async function review(signal: AbortSignal): Promise<ImportPlan> {
 
 async function open(plan: ImportPlan, seenNotes: readonly string[] | null): Promise<void> {
   await openPlan(plan, seenNotes, get().source?.host);
-  cancelImport();
   closeDialog();
-  set(blank);
 }
 
-/** Pasted text opens at once if there is nothing to tell about it. */
-export const importText = (): Promise<void> =>
-  run('', async (signal) => {
-    const plan = await review(signal);
-    if (plan.notes.length > 0 || plan.start.imported?.assumptions.length) set({ plan });
-    else await open(plan, []);
-  });
+function show(plan: ImportPlan): false {
+  set({ plan });
+  return false;
+}
 
-export const importFiles = (chosen: Promise<readonly ChosenFile[]>): Promise<void> =>
-  run(t`Reading the files…`, async (signal) => {
-    const read = await readFiles(await chosen);
-    signal.throwIfAborted();
-    set({ source: { ...read, stacks: [] }, stack: null });
-    // The importer would blame the empty text field, or take another file for the stack.
-    const hasStack =
-      get().text.trim() !== '' || Object.values(read.files).some((text) => /\bservices["']?\s*:/.test(text));
-    if (!hasStack && read.skipped.length > 0)
-      return set({ ...unplanned, failure: t`No stack file is among the files that could be read.` });
-    const plan = await review(signal);
-    const stacks = plan.candidates ?? [];
-    set({ plan, source: { ...read, stacks }, stack: stacks.length > 0 ? 0 : null });
-  });
+/** Text opens at once if there is nothing to tell about it. */
+export async function importText(text: string, signal: AbortSignal): Promise<unknown> {
+  set({ text });
+  const plan = await review(signal);
+  return plan.notes.length > 0 || plan.start.imported?.assumptions.length ? show(plan) : open(plan, []);
+}
 
-export const chooseStack = (stack: number): Promise<void> =>
-  run('', async (signal) => {
-    set({ stack });
-    set({ plan: await review(signal) });
-  });
+/** `text` is a stack file that needs the files, or describes the swarm for theirs, or is empty. */
+export async function importFiles(read: ReadFiles, text: string, signal: AbortSignal): Promise<false> {
+  const list = read.skipped.join('; ');
+  if (Object.keys(read.files).length === 0) throw new Error(t`Skipped: ${list}.`);
+  set({ text, source: { ...read, stacks: [] }, stack: null });
+  const plan = await review(signal);
+  const stacks = plan.candidates ?? [];
+  set({ source: { ...read, stacks }, stack: stacks.length > 0 ? 0 : null });
+  return show(plan);
+}
+
+export function chooseStack(stack: number): Promise<void> {
+  set({ stack });
+  return run('', (signal) => review(signal).then(show));
+}
 
 async function fetchAndReview(addresses: readonly string[], name: string | null, signal: AbortSignal) {
-  set({ ...unplanned, address: addresses.join(' '), source: null, stack: null });
+  set(blank);
   const { stackFiles, ...fetched } = await fetchStack(addresses, location.href, signal);
   signal.throwIfAborted();
   set({ source: { ...fetched, name: name || fetched.name, stacks: [stackFiles] }, stack: 0 });
   return review(signal);
 }
 
-export const importAddresses = (addresses: readonly string[]): Promise<void> =>
-  run(t`Fetching the stack…`, async (signal) => set({ plan: await fetchAndReview(addresses, null, signal) }));
+export const importAddresses = (addresses: readonly string[], signal: AbortSignal): Promise<false> =>
+  fetchAndReview(addresses, null, signal).then(show);
 
 /**
  * Imports what `?stack=` names, if anything. It opens without a review, because the cluster that it replaces is
@@ -156,11 +140,12 @@ export async function importLinkedStack(): Promise<void> {
   // A query string decodes a plus in the address as a space.
   const addresses = wanted.getAll('stack').map((address) => address.trim().replaceAll(' ', '+'));
   if (addresses.length === 0) return;
+  useOpen.setState({ text: addresses.join(' ') });
   await run(t`Fetching the stack…`, async (signal) => {
     const plan = await fetchAndReview(addresses, wanted.get('stack_name'), signal);
-    if (servedSession() !== null) return set({ plan });
+    if (servedSession() !== null) return show(plan);
     await open(plan, null);
-    applyRequestedView(search);
+    return applyRequestedView(search);
   });
 }
 

@@ -1,4 +1,4 @@
-/** The bar at the top: scenario, views, lessons, teaching, sharing and the More menu. */
+/** The bar at the top: scenario, views, Open, lessons, teaching, sharing and the More menu. */
 
 import { t } from '@lingui/core/macro';
 import { BookOpen, ChevronDown, Search, Share2 } from 'lucide-react';
@@ -92,7 +92,7 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
       <Button
         {...dialogButton}
         // A narrow phone has no room for it, or none beside Undo. More has it too.
-        className="text-t1! max-[380px]:hidden max-[440px]:peer-has-[button]:hidden"
+        className="text-t1! max-[440px]:hidden max-[500px]:peer-has-[button]:hidden"
         icon={Search}
         aria-label={t`Search`}
         tooltip={t`Search (also Ctrl+K)`}
@@ -100,6 +100,11 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
       />
       {hasScenarios ? (
         <>
+          <Button
+            {...dialogButton}
+            className="font-semibold text-t1! phone:px-1!"
+            onClick={() => openDialog('open')}
+          >{t`Open`}</Button>
           <Button
             {...dialogButton}
             data-tour="learn"

@@ -4,14 +4,13 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import { Failure, OpenButton } from '../../player/controls/file-controls.tsx';
+import { Failure } from '../../player/controls/file-controls.tsx';
 import { readLinked } from '../../player/homework/assignment-transfer.ts';
 import { openAssignment } from '../../player/homework/open-assignment.ts';
-import { openAssignmentFile, whyNoAssignments } from '../../player/homework/received-assignment.ts';
-import { openIfSheet } from '../../player/sheet/received-sheet.ts';
+import { openSheetText } from '../../player/sheet/received-sheet.ts';
 import { resumeUnfetched } from '../../player/sheet/sheet-activity.ts';
-import { isAutosaved } from '../../state/activity/first-record.ts';
-import { closeDialog, type DialogId, openDialog } from '../../state/dialog.ts';
+import { hasCapability } from '../../state/capabilities.ts';
+import { closeDialog, openDialog } from '../../state/dialog.ts';
 import { assignmentInUrl, urlWithoutAssignment } from '../../state/requested-session.ts';
 import { openFromAddress } from './linked-lesson.ts';
 
@@ -25,15 +24,17 @@ function close(): void {
   closeDialog();
 }
 
-function turnTo(dialog: DialogId): void {
+function turnToOpen(): void {
   forgetLink();
-  openDialog(dialog);
+  openDialog('open');
 }
 
 export default function AssignmentLinkDialog(): JSX.Element {
   const [linked, setLinked] = useState(() => assignmentInUrl(location));
   const [failure, setFailure] = useState<string | null>(null);
-  const refusal = whyNoAssignments();
+  const refusal = hasCapability('scenarios')
+    ? null
+    : t`This page watches a real swarm. Assignments open only in the simulator.`;
   const readUrl = (): void => {
     setFailure(null);
     setLinked(assignmentInUrl(location));
@@ -51,7 +52,7 @@ export default function AssignmentLinkDialog(): JSX.Element {
         (read) => {
           if (request.signal.aborted) return;
           close();
-          if ('sheet' in read) openIfSheet(read.sheet, read.address);
+          if ('sheet' in read) void openSheetText(read.sheet, read.address);
           else if ('address' in linked) void openFromAddress(read.assignment, read.origin);
           else openAssignment(read.assignment, read.origin);
         },
@@ -62,11 +63,6 @@ export default function AssignmentLinkDialog(): JSX.Element {
       .catch((error: Error) => request.signal.aborted || setFailure(error.message));
     return () => request.abort();
   }, [linked, refusal]);
-  const openFile = async (file: Blob, name: string): Promise<void> => {
-    const reason = await openAssignmentFile(file, name);
-    if (reason === null) forgetLink();
-    else setFailure(reason);
-  };
   const message = refusal ?? failure;
   // An address can also name a lesson or a lab sheet.
   const isAddress = linked && 'address' in linked;
@@ -77,9 +73,7 @@ export default function AssignmentLinkDialog(): JSX.Element {
       {failure && (
         <div className="flex flex-wrap gap-2">
           {isAddress && <Button onClick={readUrl}>{t`Try again`}</Button>}
-          <OpenButton onFile={openFile}>{t`Open an assignment file`}</OpenButton>
-          {isAddress && <Button onClick={() => turnTo('sheet')}>{t`Open a lab sheet`}</Button>}
-          {isAutosaved() && <Button onClick={() => turnTo('my-work')}>{t`My work`}</Button>}
+          <Button onClick={turnToOpen}>{t`Open a file or My work`}</Button>
         </div>
       )}
     </Dialog>

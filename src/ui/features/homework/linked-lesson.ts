@@ -31,7 +31,7 @@ export async function openFromAddress(assignment: Assignment, origin: string): P
   await openAsked(own, {});
   if (!earlier || useLesson.getState().lesson?.id !== own.id) return;
   if (!isCorrected)
-    useActivity.setState({ note: t`The lesson has other steps now. Any earlier work is under More > My work.` });
+    useActivity.setState({ note: t`The lesson has other steps now. Any earlier work is under Open > My work.` });
   else if (useActivity.getState().resumed)
     useActivity.setState({ note: t`The lesson has changed. Your cluster is as you left it.` });
 }

@@ -21,7 +21,7 @@ export function KeptFilesNotice({ className }: { className: string }): JSX.Eleme
       )}
       {failure !== null && (
         <p className="mt-1.5 rounded-control bg-danger-soft px-2.5 py-1.5">
-          {t`Your files could not be carried over: ${failure}. Look for them under More > My work.`}
+          {t`Your files could not be carried over: ${failure}. Look for them under Open > My work.`}
         </p>
       )}
     </div>

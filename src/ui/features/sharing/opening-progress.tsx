@@ -20,7 +20,7 @@ const titles: Readonly<Record<OpeningWorld['from'], string>> = {
 
 export function OpeningProgress(): JSX.Element | null {
   const opening = useOpening((state) => state.opening);
-  const isChoosing = useDialog(({ dialog }) => dialog === 'starts' || dialog === 'import' || dialog === 'assumptions');
+  const isChoosing = useDialog(({ dialog }) => dialog === 'starts' || dialog === 'open' || dialog === 'assumptions');
   const isFirst = useCluster((state) => state.snapshot === null);
   // These dialogs show the progress of forming themselves.
   if (!opening || (isChoosing && opening.from === 'start')) return null;

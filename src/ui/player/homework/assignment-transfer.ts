@@ -1,10 +1,8 @@
 /** Writes and reads an assignment as a link and as a file. Whatever is read may come from anyone, so its size is limited. */
 import { t } from '@lingui/core/macro';
-import { BadLesson } from '../../../course/format/markdown/mistake.ts';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import { MAX_ASSIGNMENT, readAssignment, slugOf, writeAssignment } from '../../../course/grading/assignment-file.ts';
 import { isSheet } from '../../../course/sheets/is-sheet.ts';
-import { decodeTextOrNull } from '../../../lib/decode-text.ts';
 import { compress, decompress, TooLarge } from '../../../sandbox/saved/link-packing.ts';
 import { fetchText, fileAddress } from '../../actions/fetch-text.ts';
 import { downloadText } from '../../components/download.ts';
@@ -13,7 +11,7 @@ import { lessonSources } from '../store/course.ts';
 import { withAbsoluteImages } from './absolute-images.ts';
 import { forSharing } from './own-assignments.ts';
 
-const read = (text: string): Assignment => readAssignment(text, (id) => lessonSources.get(id));
+export const assignmentIn = (text: string): Assignment => readAssignment(text, (id) => lessonSources.get(id));
 
 export async function linkTo(assignment: Assignment, page: string): Promise<string> {
   return urlWithAssignment(await compress(writeAssignment(forSharing(assignment))), page);
@@ -36,30 +34,22 @@ export async function readLinked(
       signal,
     );
     if (isSheet(text, base.pathname)) return { sheet: text, address: base.href };
-    const assignment = read(text);
+    const assignment = assignmentIn(text);
     const items = assignment.items.map(({ id, source }) =>
       source === undefined ? { id } : { id, source: withAbsoluteImages(source, base.href) },
     );
     return { assignment: { ...assignment, items }, origin: base.host };
   }
-  const text = await decompress(linked.packed, MAX_ASSIGNMENT).catch((error: unknown) => {
+  return { assignment: await unpackAssignment(linked.packed), origin: 'link' };
+}
+
+export async function unpackAssignment(packed: string): Promise<Assignment> {
+  const text = await decompress(packed, MAX_ASSIGNMENT).catch((error: unknown) => {
     throw new Error(
       error instanceof TooLarge
         ? t`The assignment in this link is too large.`
         : t`This link is incomplete or was changed. Copy all of it, or ask for the assignment as a file.`,
     );
   });
-  return { assignment: read(text), origin: 'link' };
-}
-
-/** Resolves to the assignment, or to the reason why the file has none. */
-export async function readAssignmentFile(file: Blob): Promise<Assignment | string> {
-  if (file.size > MAX_ASSIGNMENT) return t`This file is too large.`;
-  try {
-    const text = decodeTextOrNull(new Uint8Array(await file.arrayBuffer()));
-    return text === null ? t`This file is not UTF-8 text. Save it with the encoding UTF-8.` : read(text);
-  } catch (error) {
-    if (error instanceof BadLesson || error instanceof DOMException) return error.message;
-    throw error;
-  }
+  return assignmentIn(text);
 }

@@ -1,28 +1,22 @@
-/** Tells a lab sheet from the other things that a user can drop, paste or link to, and opens it. */
+/** Opens the lab sheet that a user has chosen, dropped, pasted or linked to. */
 import { t } from '@lingui/core/macro';
 import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
-import { isSheet } from '../../../course/sheets/is-sheet.ts';
-import { decodeTextOrNull } from '../../../lib/decode-text.ts';
+import type { SheetDocument } from '../../../course/sheets/sheet.ts';
 import { activityReady } from '../../state/activity/activity.ts';
 import { newSheet } from './saved-sheet.ts';
 import { openSheet, reportSheetFailure } from './sheet-activity.ts';
 
-/** Rejects with a message for the user. */
-export async function textOf(file: Blob): Promise<string> {
+/** Resolves to false if the Open dialog reports a failure. */
+export async function openSheetText(text: string, address = '', folder?: SheetDocument['folder']): Promise<boolean> {
   const megabytes = MAX_LESSON / 1e6;
-  if (file.size > MAX_LESSON) throw new Error(t`This file is larger than ${megabytes} MB, which is the limit.`);
-  const text = decodeTextOrNull(new Uint8Array(await file.arrayBuffer()));
-  if (text === null || text.includes('\0'))
-    throw new Error(t`This file is not UTF-8 text. Save it as Markdown with the encoding UTF-8.`);
-  return text;
-}
-
-/** Returns false if the text is in one of our own formats. */
-export function openIfSheet(text: string, address = '', name = address): boolean {
-  if (!isSheet(text, name)) return false;
-  // The cluster to return to may still be opening.
-  void activityReady()
-    .then(() => openSheet(newSheet(text, address)))
-    .catch(reportSheetFailure);
-  return true;
+  try {
+    if (text.length > MAX_LESSON) throw new Error(t`This file is larger than ${megabytes} MB, which is the limit.`);
+    // The cluster to return to may still be opening.
+    await activityReady();
+    await openSheet(newSheet(text, address, folder));
+    return true;
+  } catch (error) {
+    reportSheetFailure(error as Error);
+    return false;
+  }
 }

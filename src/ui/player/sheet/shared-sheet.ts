@@ -9,6 +9,7 @@ import { recordOf, useActivity } from '../../state/activity/activity.ts';
 import { enterHistory } from '../../state/activity/browser-history.ts';
 import { duringActivity, enterActivity, goTo, leaveActivity } from '../../state/activity/switching.ts';
 import { workOn } from '../../state/activity/work-on.ts';
+import { useDialog } from '../../state/dialog.ts';
 import { useOpening } from '../../state/opening.ts';
 import { storedWork } from '../../state/stored-work.ts';
 import { call } from '../../state/worker-client.ts';
@@ -47,7 +48,8 @@ export async function openSharedSheet(session: SharedSession, shared: unknown): 
     const begin = (): Promise<void> => beginAt(session, open, moment);
     return work ? resumeSheet(work, open.saved, begin) : begin();
   });
-  return useSheet.getState().open !== null && !useOpening.getState().sessionFailure && !useSheet.getState().failure;
+  const { dialog, failure } = useDialog.getState();
+  return useSheet.getState().open !== null && !useOpening.getState().sessionFailure && !(dialog === 'open' && failure);
 }
 
 const readShared = async (shared: unknown): Promise<Open> =>

@@ -41,15 +41,14 @@ export function parseSheet(saved: SavedSheet): Open {
 
 export function showSheet(open: Open, ends: SheetState['ends'] = {}): void {
   atActivityEnd(() => void useSheet.setState(NO_SHEET));
-  useSheet.setState({ ...NO_SHEET, open, ends, failure: '' });
+  useSheet.setState({ ...NO_SHEET, open, ends });
   useDock.setState({ sheet: 'lesson', sheetUp: true });
   useActivity.setState({ title: titleOf(open.sheet) });
   settleActivity({ details: savedDetails(useSheet.getState()) });
 }
 
 export function reportSheetFailure({ message }: Pick<Error, 'message'>): void {
-  useSheet.setState({ failure: message });
-  openDialog('sheet');
+  openDialog('open', message);
 }
 
 export const workOnSheet = ({ saved, sheet }: Open, stored: readonly AutosaveSummary[]): AutosaveSummary | null =>
@@ -123,7 +122,7 @@ async function beginSheet(saved: SavedSheet, moment?: string): Promise<void> {
   });
 }
 
-export async function fetchSheet(address: string, signal = new AbortController().signal): Promise<SavedSheet> {
+async function fetchSheet(address: string, signal: AbortSignal): Promise<SavedSheet> {
   const { text, source } = await fetchText(fileAddress(address, location.href, 'README.md'), MAX_LESSON, signal);
   return newSheet(text, source.href);
 }

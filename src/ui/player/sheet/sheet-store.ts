@@ -32,13 +32,11 @@ export interface SheetState {
   pictureHosts: readonly string[];
   /** The files that are offered in the dialog for hosts and files. Null while it is closed. */
   offeredFiles: readonly ChosenFile[] | null;
-  /** Why the last sheet could not be opened. */
-  failure: string;
 }
 
 export const NO_SHEET = { open: null, ends: {}, runs: {}, verdicts: {}, pictureHosts: [], offeredFiles: null } as const;
 
-export const useSheet = create<SheetState>()(() => ({ ...NO_SHEET, failure: '' }));
+export const useSheet = create<SheetState>()(() => NO_SHEET);
 
 export const titleOf = ({ title }: Sheet): string => title || t`Lab sheet`;
 

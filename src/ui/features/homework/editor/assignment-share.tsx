@@ -74,7 +74,7 @@ export function AssignmentShare({
             )}
             <h3 className="font-[650]">{t`Keep this file for grading`}</h3>
             <p className="text-t2">
-              {t`Results are graded against your copy, which only this browser has. The file is that copy, with all its lessons. Students can open it too, under Learn.`}
+              {t`Results are graded against your copy, which only this browser has. The file is that copy, with all its lessons. Students can use it too, with Open.`}
             </p>
             <Button icon={Download} onClick={() => downloadAssignment(assignment)}>{t`Download as a file`}</Button>
             {children}

@@ -6,7 +6,6 @@ import { type AutosaveSummary, hasWork } from '../../../../protocol/autosave.ts'
 import { openSession } from '../../../actions/share-link.ts';
 import { Alert } from '../../../components/alert.tsx';
 import { Button } from '../../../components/button.tsx';
-import { Dialog } from '../../../components/dialog.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { closeDialog } from '../../../state/dialog.ts';
 import { useOpening } from '../../../state/opening.ts';
@@ -15,14 +14,6 @@ import { call } from '../../../state/worker-client.ts';
 import { WorkRow } from './work-row.tsx';
 
 const SHOWN_AT_FIRST = 8;
-
-export default function MyWorkDialog(): JSX.Element {
-  return (
-    <Dialog title={t`My work`} onClose={closeDialog} width="w-[760px]">
-      <WorkList />
-    </Dialog>
-  );
-}
 
 export function WorkList(): JSX.Element {
   const [all, setAll] = useState<AutosaveSummary[] | null>(null);

@@ -30,7 +30,7 @@ export default function NotSavedNotice({ why: reason, isFull }: SaveFailure): JS
               : t`This browser cannot save your work (${reason}).`}{' '}
             {t`This tab keeps your work until you close or reload it. You can download it from My work.`}
           </p>
-          <Button size="small" onClick={() => openDialog('my-work')}>{t`My work`}</Button>
+          <Button size="small" onClick={() => openDialog('open')}>{t`My work`}</Button>
           <CloseButton aria-label={t`Dismiss`} onClick={() => setFolded(true)} />
         </>
       )}

@@ -1,0 +1,36 @@
+/** Opens files, folders and text through the Open dialog. */
+import type { Locator, Page } from '@playwright/test';
+
+/** Shows the dialog's first page, whichever dialog is open. */
+export async function showOpen(page: Page): Promise<Locator> {
+  if (await page.locator('dialog:modal').count()) await page.keyboard.press('Escape');
+  await page.getByRole('banner').getByRole('button', { name: 'Open', exact: true }).click();
+  const dialog = page.getByRole('dialog', { name: 'Open', exact: true });
+  await dialog.waitFor();
+  return dialog;
+}
+
+type GivenFile = string | { name: string; text: string };
+
+async function choose(page: Page, button: string, file: GivenFile, answer?: string): Promise<void> {
+  const dialog = await showOpen(page);
+  const chooser = page.waitForEvent('filechooser');
+  await dialog.getByRole('button', { name: button }).click();
+  await (await chooser).setFiles(
+    typeof file === 'string' ? file : { name: file.name, mimeType: 'text/plain', buffer: Buffer.from(file.text) },
+  );
+  if (answer) await dialog.getByRole('button', { name: answer }).click();
+}
+
+/** A string is a path. `answer` is pressed when the dialog asks what the file is for. */
+export const openFile = (page: Page, file: GivenFile, answer?: string): Promise<void> =>
+  choose(page, 'Choose files', file, answer);
+
+export const openFolder = (page: Page, path: string, answer?: string): Promise<void> =>
+  choose(page, 'Choose a folder', path, answer);
+
+export async function openText(page: Page, text: string): Promise<void> {
+  const dialog = await showOpen(page);
+  await dialog.getByRole('textbox').fill(text);
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
+}

@@ -1,0 +1,51 @@
+/** The state of the Open dialog, which does one thing at a time. Its text outlives it, so that no refusal loses any typing. */
+import { create } from 'zustand';
+import { openDialog, useDialog } from '../../state/dialog.ts';
+
+/** Rejects with a message for the user. Gives false if nothing has opened yet. */
+export type Step = (signal: AbortSignal) => unknown;
+
+export interface Answer {
+  label: string;
+  about: string;
+  step: Step;
+}
+
+interface OpenState {
+  text: string;
+  question: { text: string; answers: readonly Answer[] } | null;
+  /** Says what is being done. Empty when idle. */
+  activity: string;
+  /** Says what was done, if nothing on the page shows it. */
+  outcome: string;
+}
+
+const idle = { question: null, activity: '', outcome: '' };
+export const useOpen = create<OpenState>()(() => ({ ...idle, text: '' }));
+
+let job = new AbortController();
+
+/** Runs one step, and cancels the one before it. */
+export async function run(activity: string, step: Step): Promise<void> {
+  cancelStep();
+  job = new AbortController();
+  const { signal } = job;
+  useOpen.setState({ activity });
+  useDialog.setState({ failure: '' });
+  try {
+    if ((await step(signal)) !== false) useOpen.setState({ text: '' });
+  } catch (error) {
+    if (!signal.aborted) openDialog('open', (error as Error).message);
+  }
+  if (!signal.aborted) useOpen.setState({ activity: '' });
+}
+
+export function cancelStep(): void {
+  job.abort();
+  useOpen.setState(idle);
+}
+
+export function ask(text: string, answers: readonly Answer[]): false {
+  useOpen.setState({ question: { text, answers } });
+  return false;
+}

@@ -1,0 +1,115 @@
+/** Opens the formats that need the course. A student and a teacher open the same files, so it asks what they are for. */
+import { t } from '@lingui/core/macro';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { readLessonFile } from '../../../course/format/lesson-formats.ts';
+import { LessonMistake } from '../../../course/format/markdown/mistake.ts';
+import type { Assignment } from '../../../course/grading/assignment.ts';
+import { writeAssignment } from '../../../course/grading/assignment-file.ts';
+import { readTalk } from '../../../course/talks/read-talk.ts';
+import { encodeUtf8 } from '../../../lib/decode-text.ts';
+import { editMarkdown } from '../../features/authoring/lesson-recorder.ts';
+import { withSources } from '../../features/homework/editor/assignment-edits.ts';
+import { MAX_PROGRESS_FILE, mergeProgress, readProgressFile } from '../../features/lessons/course-map/progress-file.ts';
+import { sceneWithId } from '../../features/presenting/catalogue.ts';
+import { beginTalk } from '../../features/presenting/presenter-state.ts';
+import { assignmentIn, unpackAssignment } from '../../player/homework/assignment-transfer.ts';
+import { openAssignment } from '../../player/homework/open-assignment.ts';
+import { markShared, saveAssignment, useOwnAssignments } from '../../player/homework/own-assignments.ts';
+import { openLesson } from '../../player/play/open-lesson.ts';
+import { requiredLessons } from '../../player/store/course.ts';
+import { saveProgress, useLesson } from '../../player/store/lesson-store.ts';
+import { standingIn } from '../../player/store/standing.ts';
+import { addUserLesson } from '../../player/store/user-lessons.ts';
+import { openDialog } from '../../state/dialog.ts';
+import { type Answer, ask, useOpen } from '../new-cluster/open-state.ts';
+
+export const courseOpeners = { lesson: offerLesson, assignment: offerAssignment, talk: present, progress: addProgress };
+
+/** A link is made for students. The teacher's copy is the file. */
+export const openPacked = async (packed: string): Promise<void> =>
+  openAssignment(await unpackAssignment(packed), 'link');
+
+function present(text: string): void {
+  beginTalk(readTalk(text, 'own', sceneWithId));
+}
+
+const forTeacher = (step: () => unknown): Answer => ({
+  label: t`Add it to Teach`,
+  about: t`For teachers: edit it, hand it out and grade it.`,
+  step,
+});
+
+function offerLesson(text: string, origin: string): false {
+  const lesson = lessonIn(text);
+  const { title, source } = lesson;
+  return ask(t`“${title}” is a lesson. What do you want to do?`, [
+    {
+      label: t`Take the lesson`,
+      about: t`It starts now, and stays under Learn.`,
+      step: () => openLesson(addUserLesson(lesson)),
+    },
+    {
+      label: t`Do it as an assignment`,
+      about: t`Enter your name, work on it, and hand in the result.`,
+      step: () => openAssignment(assignmentIn(text), origin),
+    },
+    ...(source
+      ? [{ label: t`Present it`, about: t`For teachers: play it step by step for a class.`, step: () => present(text) }]
+      : []),
+    forTeacher(() => {
+      addUserLesson(lesson);
+      openDialog('teach');
+    }),
+  ]);
+}
+
+function lessonIn(text: string): Lesson {
+  try {
+    return readLessonFile(text, '');
+  } catch (error) {
+    if (error instanceof LessonMistake)
+      ask(t`This lesson has a mistake.`, [
+        { label: t`Fix it in the editor`, about: '', step: () => editMarkdown(text) },
+      ]);
+    throw error;
+  }
+}
+
+function offerAssignment(text: string, origin: string): false {
+  const assignment = assignmentIn(text);
+  const { title } = assignment;
+  return ask(t`“${title}” is an assignment. What do you want to do?`, [
+    {
+      label: t`Do the assignment`,
+      about: t`Enter your name, work on it, and hand in the result.`,
+      step: () => openAssignment(assignment, origin),
+    },
+    forTeacher(() => keepCopy(withSources(assignment))),
+  ]);
+}
+
+/** Replaces another version of the same assignment only on request. */
+function keepCopy(opened: Assignment): unknown {
+  const { assignments, deleted } = useOwnAssignments.getState();
+  const stored = [...assignments, ...deleted].find(({ id }) => id === opened.id);
+  const step = (): void => {
+    saveAssignment(opened);
+    markShared(opened.id);
+    openDialog('teach');
+  };
+  if (!stored || writeAssignment(stored) === writeAssignment(opened)) return step();
+  const { title } = opened;
+  return ask(t`This browser has another version of “${title}”.`, [
+    { label: t`Keep this browser's version`, about: '', step: () => openDialog('teach') },
+    { label: t`Replace it with the file`, about: '', step },
+  ]);
+}
+
+function addProgress(text: string): void {
+  if (text.length > MAX_PROGRESS_FILE) throw new Error(t`This file is too large to be a progress file.`);
+  const opened = readProgressFile(encodeUtf8(text));
+  const merged = mergeProgress(useLesson.getState().progress, opened);
+  saveProgress(merged);
+  const [inFile, done] = [standingIn(requiredLessons, opened).done, standingIn(requiredLessons, merged).done];
+  useOpen.setState({ outcome: t`Progress merged. Lessons completed in the file: ${inFile}. In total: ${done}.` });
+}

@@ -1,0 +1,143 @@
+/** The Open dialog: takes any file, folder, link or text, and lists My work. A question or a stack's review may follow. */
+import { t } from '@lingui/core/macro';
+import { Files, FolderOpen } from 'lucide-react';
+import { type JSX, useEffect, useRef } from 'react';
+import { Button } from '../../components/button.tsx';
+import { Dialog } from '../../components/dialog.tsx';
+import { FileButton } from '../../components/file-button.tsx';
+import { WorkList } from '../../features/sharing/autosave/my-work.tsx';
+import { Failure } from '../../player/controls/file-controls.tsx';
+import { isAutosaved } from '../../state/activity/first-record.ts';
+import { isPhoneNow } from '../../state/breakpoints.ts';
+import { useCapability } from '../../state/capabilities.ts';
+import { closeDialog, useDialog } from '../../state/dialog.ts';
+import { send } from '../../state/worker-client.ts';
+import { fieldLook } from '../new-cluster/assumption-list.tsx';
+import { FormingDialog } from '../new-cluster/forming-dialog.tsx';
+import { ImportForm } from '../new-cluster/import-form.tsx';
+import { backToOpen, cancelImport, importLinkedStack, useImport } from '../new-cluster/import-state.ts';
+import { type Answer, run, useOpen } from '../new-cluster/open-state.ts';
+import { openFiles, openTyped } from './open-input.ts';
+
+const COMMANDS = `docker node inspect $(docker node ls -q)
+docker service inspect $(docker service ls -q)
+docker network inspect $(docker network ls -qf driver=overlay)`;
+
+export default function OpenDialog(): JSX.Element {
+  const canReplace = useCapability('scenarios');
+  const failure = useDialog((state) => state.failure);
+  const question = useOpen((state) => state.question);
+  const isReview = useImport(({ plan, source }) => plan !== null || Boolean(source?.stacks.length));
+  useEffect(() => void (canReplace && importLinkedStack()), [canReplace]);
+  const cancel = (): void => {
+    cancelImport();
+    send({ type: 'open-stop' });
+  };
+  return (
+    <>
+      <Dialog title={t`Open`} onClose={closeDialog} width={isReview ? 'w-[860px]' : 'w-[760px]'}>
+        {!canReplace ? (
+          <Failure message={failure || t`This page shows a real swarm, so it imports no stack.`} />
+        ) : isReview ? (
+          <ImportForm />
+        ) : question ? (
+          <Question key={question.text} {...question} failure={failure} />
+        ) : (
+          <Inputs failure={failure} />
+        )}
+      </Dialog>
+      <FormingDialog title={t`New cluster`} onCancel={cancel} />
+    </>
+  );
+}
+
+function Inputs({ failure }: { failure: string }): JSX.Element {
+  const { text, activity, outcome } = useOpen();
+  const field = useRef<HTMLTextAreaElement>(null);
+  // A phone's keyboard would cover My work.
+  useEffect(() => void (isPhoneNow() || field.current?.focus()), []);
+  return (
+    <>
+      <p className="mb-3 text-t2">{t`A saved cluster, a Compose file or its folder, a tutorial or lab sheet, a lesson, an assignment, or any other file from Swarmscope. Your files stay in this browser.`}</p>
+      <div className="mb-3 flex flex-wrap items-center gap-2">
+        <FileButton icon={Files} onChoose={openFiles}>{t`Choose files`}</FileButton>
+        <FileButton icon={FolderOpen} onChoose={openFiles} takes="folder">{t`Choose a folder`}</FileButton>
+        <span className="text-t2 phone:hidden">{t`or drop them here`}</span>
+      </div>
+      <label htmlFor="open-text" className="mb-1 block font-[650]">{t`Or paste a link or text`}</label>
+      <div className="flex items-end gap-2">
+        <textarea
+          ref={field}
+          id="open-text"
+          data-begin-here={isPhoneNow() ? undefined : ''}
+          value={text}
+          readOnly={activity !== ''}
+          onChange={({ target }) => useOpen.setState({ text: target.value })}
+          onKeyDown={(event) => {
+            if (event.key !== 'Enter' || event.shiftKey || !/^[^\s/]*\/\S+$/.test(text.trim())) return;
+            event.preventDefault();
+            openTyped();
+          }}
+          rows={4}
+          autoCapitalize="off"
+          spellCheck={false}
+          className={`${fieldLook} min-w-0 flex-1 py-2 font-mono text-caption`}
+        />
+        <Button
+          variant="primary"
+          disabled={text.trim() === ''}
+          aria-busy={activity !== ''}
+          onClick={() => activity || openTyped()}
+        >{t`Open`}</Button>
+      </div>
+      <Failure message={failure} />
+      <p role="status" className="mt-2 font-semibold">
+        {activity || outcome}
+      </p>
+      <div className="mt-2 flex flex-wrap gap-x-3 text-caption text-t2">
+        {t`To copy a real swarm, paste the output of:`}
+        <pre translate="no" className="font-mono whitespace-pre-wrap select-all">
+          {COMMANDS}
+        </pre>
+      </div>
+      {isAutosaved() && (
+        <section aria-labelledby="my-work" className="mt-4">
+          <h3 id="my-work" className="mb-1 font-[650]">{t`My work`}</h3>
+          <WorkList />
+        </section>
+      )}
+    </>
+  );
+}
+
+function Question({
+  text,
+  answers,
+  failure,
+}: {
+  text: string;
+  answers: readonly Answer[];
+  failure: string;
+}): JSX.Element {
+  const group = useRef<HTMLFieldSetElement>(null);
+  useEffect(() => group.current?.querySelector('button')?.focus(), []);
+  return (
+    <fieldset ref={group} className="min-w-0 wrap-anywhere">
+      <legend className="mb-2 text-large font-bold">{text}</legend>
+      <Failure message={failure} />
+      {answers.map(({ label, about, step }) => (
+        <button
+          key={label}
+          type="button"
+          data-begin-here
+          onClick={() => void run(t`Loading…`, step)}
+          className="mb-2 block w-full rounded-card border border-line2 bg-stage px-3 py-2.5 text-left hover:bg-raise"
+        >
+          <span className="block font-semibold">{label}</span>
+          <span className="block text-small text-t2">{about}</span>
+        </button>
+      ))}
+      <Button onClick={backToOpen}>{t`Back`}</Button>
+    </fieldset>
+  );
+}

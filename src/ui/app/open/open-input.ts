@@ -1,0 +1,156 @@
+/** Reads what the user has chosen, dropped or pasted, and opens it as what it is. */
+import { t } from '@lingui/core/macro';
+import {
+  isMarkdownName,
+  isTutorial,
+  isYamlName,
+  type Recognised,
+  recognise,
+  recogniseFolder,
+} from '../../../course/opening/recognise.ts';
+import { bytesOf } from '../../../lib/blob-bytes.ts';
+import { decodeTextOrNull } from '../../../lib/decode-text.ts';
+import { retrying } from '../../../lib/retry.ts';
+import { fetchText, fileAddress } from '../../actions/fetch-text.ts';
+import { openSession } from '../../actions/share-link.ts';
+import type { ChosenFile } from '../../components/chosen-files.ts';
+import { type ReadFiles, readFiles } from '../../components/read-files.ts';
+import { holdsResult, openResults } from '../../features/homework/grading/dropped-results.ts';
+import { readCast } from '../../features/sharing/asciicast/read-cast.ts';
+import { unlessAborted } from '../../state/abortable.ts';
+import { useActivity } from '../../state/activity/activity.ts';
+import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
+import { forgetSource, importAddresses, importFiles, importText } from '../new-cluster/import-state.ts';
+import { type Answer, ask, run, useOpen } from '../new-cluster/open-state.ts';
+import { openLink } from './open-link.ts';
+
+const MAX_MEGABYTES = 100;
+const MAX_FETCHED_BYTES = 4_000_000;
+
+/** The files that a text came with, or the address that served it. */
+interface Origin {
+  folder?: ReadFiles;
+  address?: string;
+}
+
+const foundIn = (text: string, path = ''): Recognised[] => recognise(text, path).map((kind) => ({ kind, path, text }));
+
+export function openTyped(): void {
+  forgetSource();
+  void run(t`Loading…`, (signal) => openOneOf(foundIn(useOpen.getState().text), {}, signal));
+}
+
+/** The paste may be a slip, so anything but a tutorial waits in the field. */
+export function openPasted(text: string): void {
+  forgetSource();
+  useOpen.setState({ text });
+  openDialog('open');
+  if (isTutorial(text) && recognise(text)[0] !== 'stack') openTyped();
+}
+
+export function openFiles(coming: Promise<ChosenFile[]> | ChosenFile[]): void {
+  const isOnSheet = useActivity.getState().activity.kind === 'sheet' && useDialog.getState().dialog === null;
+  forgetSource();
+  if (!isOnSheet) openDialog('open');
+  void run(t`Reading the files…`, async (signal) => {
+    const chosen = await coming;
+    if (await unlessAborted(signal, holdsResult(chosen))) return openResults(chosen);
+    const only = chosen.length === 1 ? chosen[0] : undefined;
+    const text = only ? await unlessAborted(signal, textOf(only)) : null;
+    const single = foundIn(text ?? '', only?.path);
+    if (isOnSheet && !isMarkdownName(only?.path ?? '') && single.every(isMaterial))
+      return (await retrying(() => import('../../features/sheet/setup-dialog.tsx'))).openSetup(chosen);
+    if (only && text === null)
+      throw new Error(
+        t`This file is not UTF-8 text. Unpack an archive first, and save a document as text with the encoding UTF-8.`,
+      );
+    const folder = await unlessAborted(signal, readFiles(chosen));
+    openDialog('open');
+    const found = only ? single : recogniseFolder(folder.files);
+    // A pasted stack file may need these files.
+    if (found.length === 0 && typed('stack')) return importFiles(folder, typed('stack'), signal);
+    return openOneOf(found, { folder }, signal);
+  });
+}
+
+/** The lab sheet that is open may need such a file on its hosts. */
+const isMaterial = ({ kind, text }: Recognised): boolean =>
+  kind === 'stack' || kind === 'swarm' || (kind === 'sheet' && !isTutorial(text));
+
+function typed(kind: 'stack' | 'swarm'): string {
+  const { text } = useOpen.getState();
+  return recognise(text).includes(kind) ? text : '';
+}
+
+/** Resolves to null if the file is not text. */
+async function textOf({ path, file }: ChosenFile): Promise<string | null> {
+  if (file && file.size > MAX_MEGABYTES * 1e6) throw new Error(t`This file is too large.`);
+  const bytes = await bytesOf(file);
+  if (!bytes) throw new Error(t`${path} cannot be read.`);
+  const text = decodeTextOrNull(bytes);
+  return text?.includes('\0') ? null : text;
+}
+
+function openOneOf(found: readonly Recognised[], origin: Origin, signal: AbortSignal): Promise<unknown> | false {
+  if (found.length === 1) return open(found[0]!, origin, signal);
+  if (found.length > 1)
+    return ask(
+      t`What do you want to open?`,
+      found.map((one) => ({ ...describe(one), step: (next) => open(one, origin, next) })),
+    );
+  const list = origin.folder?.skipped.join('; ');
+  const refusal = t`Swarmscope finds nothing to open in this: no Compose file with “services:”, no tutorial, no list of nodes, and none of its own files or links.`;
+  throw new Error([refusal, ...(list ? [t`Skipped: ${list}.`] : []), t`Your cluster was kept as it was.`].join(' '));
+}
+
+function describe({ kind, path }: Recognised): Omit<Answer, 'step'> {
+  if (kind === 'stack') return { label: t`Run the stack`, about: t`Deploys the Compose file on a new cluster.` };
+  if (kind === 'swarm')
+    return { label: t`Copy the swarm`, about: t`Simulates the nodes and services that are listed.` };
+  if (kind !== 'sheet') return { label: path, about: '' };
+  const label = path ? t`Follow ${path} as a lab sheet` : t`Follow it as a lab sheet`;
+  return { label, about: t`Shows the text beside the cluster, with Run on each command.` };
+}
+
+async function open(
+  { kind, path, text }: Recognised,
+  { folder, address }: Origin,
+  signal: AbortSignal,
+): Promise<unknown> {
+  const load = <Part>(part: () => Promise<Part>): Promise<Part> => unlessAborted(signal, retrying(part));
+  switch (kind) {
+    case 'cluster':
+      return (await openSession({ file: text.trim() })) && closeDialog();
+    case 'link':
+      return openLink(text, signal);
+    case 'address': {
+      const addresses = text.trim().split(/\s+/);
+      if (addresses.length > 1) return importAddresses(addresses, signal);
+      const fetched = await fetchText(fileAddress(text, location.href, 'README.md'), MAX_FETCHED_BYTES, signal);
+      return openOneOf(foundIn(fetched.text, fetched.source.pathname), { address: fetched.source.href }, signal);
+    }
+    case 'cast': {
+      const cast = readCast(text);
+      if (!cast) throw new Error(t`This asciicast is damaged, too long, or not of version 2.`);
+      return (await load(() => import('../../features/sharing/asciicast/cast-player.tsx'))).playCast(cast);
+    }
+    case 'stack':
+      // Any other file may have prompts or prose around its stack, as pasted text does.
+      if (path && !isYamlName(path) && !/^\s*(\{|version:|services:)/.test(text)) return importText(text, signal);
+      if (address) return importAddresses([address], signal);
+      return folder ? importFiles(folder, typed('swarm'), signal) : importText(text, signal);
+    case 'swarm':
+      return importText(text, signal);
+    case 'sheet': {
+      const { name = '', files = {} } = folder ?? {};
+      const { openSheetText } = await load(() => import('../../player/sheet/received-sheet.ts'));
+      return openSheetText(text, address, Object.keys(files).length > 1 ? { name, files } : undefined);
+    }
+    case 'results':
+      return openResults([{ path: path || t`pasted text`, file: new Blob([text]) }]);
+    default: {
+      const { courseOpeners } = await load(() => import('./open-course-file.ts'));
+      return courseOpeners[kind](text, address ? new URL(address).host : path || t`pasted text`);
+    }
+  }
+}

@@ -1,0 +1,45 @@
+/** Opens what is dropped or pasted on the page, unless something on it has taken that: a terminal, an editor or a field. */
+import { isTutorial, recognise } from '../../../course/opening/recognise.ts';
+import { retrying } from '../../../lib/retry.ts';
+import { TEXT_FIELDS } from '../../actions/typing.ts';
+import { droppedIn } from '../../components/chosen-files.ts';
+import { hasCapability } from '../../state/capabilities.ts';
+import { useDialog } from '../../state/dialog.ts';
+
+const load = () => retrying(() => import('./open-input.ts'));
+
+const isAccepting = (): boolean =>
+  hasCapability('scenarios') &&
+  [null, 'open', 'starts', 'lessons', 'teach', 'share'].includes(useDialog.getState().dialog);
+
+function onPaste(event: ClipboardEvent): void {
+  const text = event.clipboardData?.getData('text') ?? '';
+  const isIn = (selector: string): boolean =>
+    event.target instanceof Element && event.target.closest(selector) !== null;
+  if (!isAccepting() || (isIn(TEXT_FIELDS) && !isIn('.xterm'))) return;
+  const isForTerminal = isIn('.xterm') || event.defaultPrevented;
+  if (
+    !isTutorial(text) &&
+    (isForTerminal || recognise(text).every((kind) => kind === 'sheet' && !/\n\s*\n/.test(text)))
+  )
+    return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  void load().then(({ openPasted }) => openPasted(text));
+}
+
+const isForPage = ({ dataTransfer, defaultPrevented }: DragEvent): boolean =>
+  dataTransfer?.types.includes('Files') === true && !defaultPrevented && isAccepting();
+
+export function listenToDrops(): void {
+  addEventListener('paste', onPaste, true);
+  addEventListener('dragover', (event) => {
+    if (isForPage(event)) event.preventDefault();
+  });
+  addEventListener('drop', (event) => {
+    if (!isForPage(event)) return;
+    event.preventDefault();
+    const dropped = droppedIn(event.dataTransfer!);
+    void load().then(({ openFiles }) => openFiles(dropped));
+  });
+}
