@@ -35,6 +35,9 @@ test.each([
 test.each([
   [' \n', []],
   ['hello', []],
+  ['{"settings":{"services":{"a":{"Replicas":1}}}}', []],
+  ['{"services":{"web":{"image":"nginx"}}}', ['stack']],
+  ["await swarm.run('docker node ls');", []],
   ['{"name":"app","version":2}', []],
   ['<!DOCTYPE html>\n<p>docker run nginx', []],
   ['{"swarmscope":2,"inputs":[', ['cluster']],

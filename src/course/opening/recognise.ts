@@ -2,6 +2,7 @@
  * Tells by its content what a user has opened, dropped or pasted. A damaged file is still recognised, so that the reader
  * of its format can name the mistake. A file's name decides only what the content leaves open.
  */
+import { parseJson } from '../../lib/parse-json.ts';
 import { composeText } from '../../stacks/docker-output/compose-text.ts';
 import { objectOfRow } from '../../stacks/docker-output/listings.ts';
 import { cleanPastedText } from '../../stacks/docker-output/pasted-text.ts';
@@ -64,11 +65,11 @@ export function recognise(given: string, name = ''): Kind[] {
   if (!isJson && !name && trimmed.split(/\s+/).every((word) => ADDRESS.test(word))) return ['address'];
   const compose = composeText(text);
   const data = compose ? 'stack' : describesSwarm(text) ? 'swarm' : null;
-  if (isJson) return data ? [data] : [];
+  if (isJson) return data && !isOtherJson(text) ? [data] : [];
   if (data) return dataOrSheet(data, text, compose?.rest ?? text, name);
   if (/\.(lesson|scene)\.md$/i.test(name) && trimmed.startsWith('---')) return ['lesson'];
   if (/^<(!doctype|html|\?xml|svg)/i.test(trimmed)) return [];
-  if (FENCE.test(text) || /^(?!#).*\bdocker[ -][a-z]/m.test(text) || isMarkdownName(name)) return ['sheet'];
+  if (FENCE.test(text) || /^(?!#|\/\/)(.*[\s`$])?docker[ -][a-z]/m.test(text) || isMarkdownName(name)) return ['sheet'];
   if (isYamlName(name)) return ['stack'];
   return /^$|\.txt$/i.test(name) && /^#+ \S/m.test(text) ? ['sheet'] : [];
 }
@@ -78,6 +79,13 @@ function markdownFormat(text: string): Kind | undefined {
   const { front } = splitFrontMatter(text);
   if (/^(assignment|lessons) *:/m.test(front) || /^swarmscopeAssignment *:/m.test(text)) return 'assignment';
   return /^(swarmscopeTalk *:|`{3,}(stop|scene) *$)/m.test(text) ? 'talk' : 'lesson';
+}
+
+/** Any program's settings may have the keys of a stack or a swarm further down. */
+function isOtherJson(text: string): boolean {
+  const value = parseJson(text);
+  const keys = [value].flat().flatMap((one) => Object.keys(one ?? {}));
+  return value !== undefined && !keys.some((key) => ['services', 'Spec', 'Availability', 'Replicas'].includes(key));
 }
 
 const describesSwarm = (text: string): boolean =>
