@@ -35,6 +35,8 @@ test.each([
 test.each([
   [' \n', []],
   ['hello', []],
+  [fenced('{"swarmscopeProgress":1}'), ['progress']],
+  ['// Saved today\n{"swarmscope":"2"}', ['cluster']],
   ['{"settings":{"services":{"a":{"Replicas":1}}}}', []],
   ['{"services":{"web":{"image":"nginx"}}}', ['stack']],
   ["await swarm.run('docker node ls');", []],

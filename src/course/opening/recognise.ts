@@ -38,7 +38,7 @@ const JSON_MARKS: readonly (readonly [Kind, RegExp])[] = [
   ['results', /"swarmscopeResult"\s*:/],
   ['progress', /"swarmscopeProgress"\s*:/],
   ['lesson', /"swarmscopeLesson"\s*:/],
-  ['cluster', /"swarmscope"\s*:\s*\d/],
+  ['cluster', /^\{\s*"swarmscope"\s*:|"swarmscope"\s*:\s*\d/],
   ['cast', /^(?=.*"version"\s*:\s*\d)(?=.*"(width|term)"\s*:|.*\n\[\d)/],
 ];
 const PAGE_QUERY =
@@ -55,7 +55,7 @@ export const isYamlName = (name: string): boolean => /\.ya?ml$/i.test(name);
 
 /** Returns what the text can be, the likeliest first. With several kinds, the user has to choose. Pasted text has no name. */
 export function recognise(given: string, name = ''): Kind[] {
-  const text = cleanPastedText(given);
+  const text = bareJson(cleanPastedText(given));
   const trimmed = text.trim();
   if (trimmed === '') return [];
   const isJson = /^(\{(?![%{:])|\[\s*[{"])/.test(trimmed);
@@ -72,6 +72,15 @@ export function recognise(given: string, name = ''): Kind[] {
   if (FENCE.test(text) || /^(?!#|\/\/)(.*[\s`$])?docker[ -][a-z]/m.test(text) || isMarkdownName(name)) return ['sheet'];
   if (isYamlName(name)) return ['stack'];
   return /^$|\.txt$/i.test(name) && /^#+ \S/m.test(text) ? ['sheet'] : [];
+}
+
+/** Removes a code fence around a JSON object, or a comment above it. Any other text stays as it is. */
+export function bareJson(text: string): string {
+  const inner = text
+    .trim()
+    .replace(/^(```\w*|\/\/.*)\r?\n/, '')
+    .replace(/\n```$/, '');
+  return inner.startsWith('{') && !FENCE.test(inner) ? inner : text;
 }
 
 function markdownFormat(text: string): Kind | undefined {

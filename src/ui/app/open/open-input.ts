@@ -1,6 +1,7 @@
 /** Reads what the user has chosen, dropped or pasted, and opens it as what it is. */
 import { t } from '@lingui/core/macro';
 import {
+  bareJson,
   isMarkdownName,
   isTutorial,
   isYamlName,
@@ -33,7 +34,8 @@ interface Origin {
   address?: string;
 }
 
-const foundIn = (text: string, path = ''): Recognised[] => recognise(text, path).map((kind) => ({ kind, path, text }));
+const foundIn = (text: string, path = ''): Recognised[] =>
+  recognise(text, path).map((kind) => ({ kind, path, text: bareJson(text) }));
 
 export function openTyped(): void {
   forgetSource();
@@ -120,7 +122,7 @@ async function open(
   const load = <Part>(part: () => Promise<Part>): Promise<Part> => unlessAborted(signal, retrying(part));
   switch (kind) {
     case 'cluster':
-      return (await openSession({ file: text.trim() })) && closeDialog();
+      return (await openSession({ file: text })) && closeDialog();
     case 'link':
       return openLink(text, signal);
     case 'address': {
