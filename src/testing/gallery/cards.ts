@@ -26,7 +26,7 @@ export const CARDS: Readonly<Record<string, Card>> = {
   'lesson-rush-hour': { steps: [{ click: 'Rush hour' }, { advance: 30 }], window: LAPTOP, subject: nodes(1, 2) },
   'lesson-leader-dies': { ...MOMENTS.vote, window: LAPTOP, subject: nodes(1, 3), anchor: 1.15 },
   'lesson-drupal-and-postgres': application('drupal'),
-  'lesson-routing-mesh': { view: 'network', window: [1100, 600], subject: nodes(2, 5), anchor: 0 },
+  'lesson-routing-mesh': { view: 'network', window: [1100, 635], subject: nodes(2, 5), anchor: 0 },
   'lesson-stack': {
     start: '1+2',
     steps: [

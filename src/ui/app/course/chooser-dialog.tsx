@@ -28,8 +28,8 @@ export default function ChooserDialog(): JSX.Element {
     <Dialog title={t`Learn`} onClose={closeDialog} width="w-[1300px]">
       <Failure message={failure} />
       <HomeworkSection />
-      <LessonsToTake />
       <ContinueCard progress={progress} />
+      <LessonsToTake />
       <CourseMap progress={progress}>
         <ReviewButton />
         {hasManual() && !isGraded && (

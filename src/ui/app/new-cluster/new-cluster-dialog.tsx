@@ -54,7 +54,7 @@ export default function NewClusterDialog(): JSX.Element {
         <Alert message={failure} className="mb-3 rounded-control bg-danger-soft px-3 py-2 font-semibold text-danger" />
         <div className="mb-2 flex flex-wrap items-center justify-between gap-2">
           <p className="text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
-          <Button onClick={() => openDialog('open')}>{t`Open your own stack or a saved cluster`}</Button>
+          <Button onClick={() => openDialog('open')}>{t`Open your own stack or cluster`}</Button>
         </div>
         <ul aria-label={t`Scenarios`} className="grid grid-cols-2 gap-2 sm:grid-cols-4 lg:grid-cols-6">
           {scenarios.map((start) => (

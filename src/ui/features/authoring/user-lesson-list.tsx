@@ -86,7 +86,7 @@ function UserLessonList(props: {
   const title = removed ? tidied(removed).title : '';
   if (lessons.length === 0 && !removed && !children) return null;
   return (
-    <section aria-labelledby="own-lessons" className="mb-4">
+    <section aria-labelledby="own-lessons" className="mb-4 not-first:mt-3">
       <h3 id="own-lessons" className="mb-1 font-[650]">{t`Your lessons`}</h3>
       {lessons.length > 0 && (
         <ul className="mb-3 border-t border-line">

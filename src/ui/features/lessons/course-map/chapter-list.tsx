@@ -89,17 +89,13 @@ export function LessonRow(props: { lesson: LessonSummary; progress: Progress; is
   const text = (
     <>
       <Icon size={16} aria-hidden="true" className={`mt-0.5 flex-none ${iconColours[status]}`} />
-      <span className="flex-1">
+      <span className="min-w-0 flex-1 wrap-break-word">
         <span className={showsAbout ? 'font-semibold' : ''}>{title}</span>
-        {status !== 'new' && <span className="sr-only"> {status === 'done' ? t`(done)` : t`(started)`}</span>}
-      </span>{' '}
-      {best !== undefined ? (
-        <span className="flex-none text-small font-semibold text-t2">{t`Best: ${best}%`}</span>
-      ) : (
-        minutes !== undefined && (
-          <span className="flex-none text-small font-normal text-t3">{durationText(minutes)}</span>
-        )
-      )}
+        {status !== 'new' && <span className="sr-only"> {status === 'done' ? t`(done)` : t`(started)`}</span>}{' '}
+        <span className="float-right ml-1.5 text-small font-normal text-t2">
+          {best !== undefined ? t`Best: ${best}%` : minutes !== undefined && durationText(minutes)}
+        </span>
+      </span>
       {showsAbout && <span className="w-full text-small font-normal text-t2"> {about}</span>}
     </>
   );
