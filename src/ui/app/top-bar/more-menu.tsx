@@ -19,6 +19,7 @@ import {
   Search,
   Signpost,
   Sun,
+  Upload,
 } from 'lucide-react';
 import { retrying } from '../../../lib/retry.ts';
 import { canTestFailures } from '../../actions/can-test.ts';
@@ -61,6 +62,9 @@ function sections(hasTeach: boolean): MenuSection[] {
         { label: t`Search`, icon: Search, shortcut: 'Ctrl+K', onAction: () => openDialog('palette') },
         ...(isAutosaved() ? [{ label: t`My work`, icon: FolderClock, onAction: () => openDialog('my-work') }] : []),
         ...(hasTeach ? ifSimulated({ label: t`Teach`, icon: GraduationCap, onAction: () => openDialog('teach') }) : []),
+        ...(document.getElementById('open-button')?.clientWidth === 0
+          ? [{ label: t`Open`, icon: Upload, onAction: () => openDialog('open') }]
+          : []),
         {
           label: t`Quorum and swarm settings`,
           icon: Info,

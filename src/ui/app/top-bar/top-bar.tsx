@@ -33,7 +33,7 @@ export function TopBar() {
       <div className="flex min-w-0 items-center gap-1">
         <h1 translate="no" className="mr-2 flex items-center gap-2 text-[17px] font-bold tracking-[-0.01em]">
           <Logo />
-          <span className="max-[1160px]:sr-only">Swarmscope</span>
+          <span className="max-[1160px]:sr-only max-[1440px]:[&:lang(de)]:sr-only">Swarmscope</span>
         </h1>
         <ScenarioButton />
         {hasScenarios && <IntroOffer />}
@@ -92,7 +92,7 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
       <Button
         {...dialogButton}
         // A narrow phone has no room for it, or none beside Undo. More has it too.
-        className="text-t1! max-[440px]:hidden max-[500px]:peer-has-[button]:hidden"
+        className="text-t1! max-[380px]:hidden max-[440px]:peer-has-[button]:hidden"
         icon={Search}
         aria-label={t`Search`}
         tooltip={t`Search (also Ctrl+K)`}
@@ -102,7 +102,8 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
         <>
           <Button
             {...dialogButton}
-            className="font-semibold text-t1! phone:px-1!"
+            id="open-button"
+            className="font-semibold text-t1! max-[900px]:hidden"
             onClick={() => openDialog('open')}
           >{t`Open`}</Button>
           <Button
