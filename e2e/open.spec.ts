@@ -22,6 +22,12 @@ test('a refusal keeps the cluster and the text, which does not replace a file ch
   await swarm.advanceUntil('the stack', ({ services }) => services.some(({ name }) => /^mine.*_shop$/.test(name)));
 });
 
+test('an asciicast plays, whatever its name @long', async ({ swarm, page }) => {
+  await swarm.open();
+  await openFile(page, { name: 'a.md', text: '{"version":2,"width":80,"title":"alpha"}\r\n[0,"o","hello"]\r\n' });
+  await expect(page.getByRole('dialog', { name: 'Terminal of alpha' })).toContainText('hello');
+});
+
 test('a folder with a README and a Compose file opens as either @long', async ({ swarm, page }, info) => {
   const folder = info.outputPath('app');
   mkdirSync(folder, { recursive: true });
@@ -43,7 +49,7 @@ test('links to another host open on this page, and addresses are fetched @long',
   await swarm.open();
   await openText(page, `https://school.example/${sample('saved-v1/3-voting-app.link.txt')}`);
   await expect(page.getByRole('dialog')).toBeHidden();
-  await expect(swarm.scenarioButton).toContainText(/voting/i);
+  expect((await swarm.snapshot()).services.map(({ name }) => name).join()).toContain('vote');
   await openText(page, sample('saved-results/assignment.link.txt'));
   await expect(page.getByRole('list', { name: 'Items' })).toBeVisible();
   await openText(page, './files/a.yml');
@@ -56,7 +62,7 @@ test('links to another host open on this page, and addresses are fetched @long',
   await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('The leader dies');
 });
 
-test('on the page, a pasted stack waits in Open, and a tutorial opens at once @long', async ({
+test('on the page, a pasted link waits in Open, and a tutorial opens at once @long', async ({
   swarm,
   page,
   context,
@@ -68,9 +74,12 @@ test('on the page, a pasted stack waits in Open, and a tutorial opens at once @l
     await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
     await page.keyboard.press('Control+v');
   };
-  await paste(STACK);
-  await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(STACK);
+  const link = 'https://school.example/#s=2.AAAA';
+  await paste(link);
+  await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(link);
   await page.keyboard.press('Escape');
+  await paste(STACK);
+  await expect(page.locator('#terminal')).toContainText('services:');
   await paste(SHEET);
   await expect(page.locator('[data-part]')).toContainText('docker stack deploy');
 });

@@ -1,7 +1,6 @@
 /** The exports of the share dialog: images, video, terminal recordings, events, a script and a handout. */
 import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
-import { openFile } from './support/open.ts';
 import { test } from './support/swarm-page.ts';
 import { readVideo } from './support/video-file.ts';
 
@@ -62,7 +61,10 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
   await player.getByRole('slider', { name: 'Position' }).press('End');
   await isShown();
   await player.getByRole('button', { name: 'Close' }).click();
-  await openFile(page, { name: cast.name, text: cast.bytes.toString() });
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  await dialog
+    .getByLabel('Open a session or an asciicast')
+    .setInputFiles({ name: cast.name, mimeType: 'application/x-asciicast', buffer: cast.bytes });
   await player.getByRole('slider', { name: 'Position' }).press('End');
   await isShown();
   await player.getByRole('button', { name: 'Close' }).click();

@@ -4,7 +4,12 @@ import type { Locator, Page } from '@playwright/test';
 /** Shows the dialog's first page, whichever dialog is open. */
 export async function showOpen(page: Page): Promise<Locator> {
   if (await page.locator('dialog:modal').count()) await page.keyboard.press('Escape');
-  await page.getByRole('banner').getByRole('button', { name: 'Open', exact: true }).click();
+  const isNarrow = page.viewportSize()!.width < 900;
+  await page
+    .getByRole('banner')
+    .getByRole('button', { name: isNarrow ? 'More' : 'Open', exact: true })
+    .click();
+  if (isNarrow) await page.getByRole('menuitem', { name: 'Open', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Open', exact: true });
   await dialog.waitFor();
   return dialog;

@@ -79,10 +79,7 @@ export function listenToTyping(signal: AbortSignal): void {
     (event) => {
       const text = event.clipboardData?.getData('text');
       // The terminal is still loading, so no element would take the text.
-      if (text && isHandingOver && !isReplacingCluster()) {
-        event.preventDefault();
-        return sendOrHold(bracketed(text));
-      }
+      if (text && isHandingOver && !isReplacingCluster()) return sendOrHold(bracketed(text));
       if (!text || !isReplacingCluster() || !isIn(event, '.xterm')) return;
       event.preventDefault();
       event.stopPropagation();
