@@ -18,6 +18,7 @@ import {
   RotateCcw,
   Search,
   Sun,
+  Upload,
 } from 'lucide-react';
 import { retrying } from '../../../lib/retry.ts';
 import { canTestFailures } from '../../actions/can-test.ts';
@@ -58,6 +59,9 @@ function sections(hasTeach: boolean): MenuSection[] {
         { label: t`Search`, icon: Search, shortcut: 'Ctrl+K', onAction: () => openDialog('palette') },
         ...(isAutosaved() ? [{ label: t`My work`, icon: FolderClock, onAction: () => openDialog('my-work') }] : []),
         ...(hasTeach ? ifSimulated({ label: t`Teach`, icon: GraduationCap, onAction: () => openDialog('teach') }) : []),
+        ...(document.getElementById('open-button')?.clientWidth === 0
+          ? [{ label: t`Open`, icon: Upload, onAction: () => openDialog('open') }]
+          : []),
         {
           label: t`Quorum and swarm settings`,
           icon: Info,
