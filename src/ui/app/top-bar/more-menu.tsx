@@ -16,6 +16,7 @@ import {
   RotateCcw,
   Search,
   Sun,
+  Upload,
 } from 'lucide-react';
 import { type JSX, useRef, useState } from 'react';
 import { retrying } from '../../../lib/retry.ts';
@@ -91,6 +92,9 @@ function sections(hasTeach: boolean, openTextSize: () => void): MenuSection[] {
           : []),
         ...(hasSearch ? [{ label: t`Search`, icon: Search, onAction: () => openDialog('palette') }] : []),
         ...(hasTeach ? ifSimulated({ label: t`Teach`, icon: GraduationCap, onAction: () => openDialog('teach') }) : []),
+        ...(document.getElementById('open-button')?.clientWidth === 0
+          ? [{ label: t`Open`, icon: Upload, onAction: () => openDialog('open') }]
+          : []),
         {
           label: t`Quorum and swarm settings`,
           icon: Info,

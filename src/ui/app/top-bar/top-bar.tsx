@@ -1,4 +1,4 @@
-/** The bar at the top: scenario, views, lessons, teaching, sharing and the More menu. */
+/** The bar at the top: scenario, views, Open, lessons, teaching, sharing and the More menu. */
 
 import { t } from '@lingui/core/macro';
 import { BookOpen, ChevronDown, Search, Share2 } from 'lucide-react';
@@ -33,7 +33,7 @@ export function TopBar() {
       <div className="flex min-w-0 items-center gap-1">
         <h1 translate="no" className="mr-2 flex items-center gap-2 text-[17px] font-bold tracking-[-0.01em]">
           <Logo />
-          <span className="max-[1160px]:sr-only">Swarmscope</span>
+          <span className="max-[1160px]:sr-only max-[1440px]:[&:lang(de)]:sr-only">Swarmscope</span>
         </h1>
         <ScenarioButton />
         {hasScenarios && <IntroOffer />}
@@ -102,7 +102,12 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
         <>
           <Button
             {...dialogButton}
-            data-tour="learn"
+            id="open-button"
+            className="font-semibold text-t1! max-[900px]:hidden"
+            onClick={() => openDialog('open')}
+          >{t`Open`}</Button>
+          <Button
+            {...dialogButton}
             onClick={() => openDialog('lessons')}
             {...(iconsOnly ? { icon: BookOpen, 'aria-label': t`Learn` } : { children: t`Learn` })}
           />
