@@ -72,7 +72,7 @@ export const CONTROL_LABELS: Readonly<Partial<Record<PagePart, Readonly<Record<s
     'Link quality…': 'Verbindungsqualität…',
     'Restore all links': 'Alle Verbindungen wiederherstellen',
   },
-  scenario: { 'New cluster': 'Neuer Cluster', 'Import your stack': 'Deinen Stack importieren' },
+  scenario: { 'New cluster': 'Neuer Cluster' },
   share: { Share: 'Teilen', 'Share this moment': 'Diesen Moment teilen' },
   problems: { 'Why?': 'Warum?', 'No problems': 'Keine Probleme' },
   'kill-leader': { 'Kill the leader': 'Leader aus' },

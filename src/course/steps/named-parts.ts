@@ -30,7 +30,7 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
     /Overview|Übersicht|\*\*(Application|Anwendung|Raft|Net(work|zwerk)|Scheduler)\*\*/,
   ],
   tools: [/\bTools\b|Werkzeuge|Invariant/],
-  scenario: [/s[cz]enario/i],
+  scenario: [/s[cz]enario/i, /Import your stack|Deinen Stack importieren/],
   share: [/\*\*(Share|Teilen)\*\*/],
   caption: [/caption|narrator|bildunterschrift/i],
   problems: [/problem (list|count)|problemliste/i, /\*\*(Why|Warum)\?/],
