@@ -230,7 +230,7 @@ test('at the limit of its history, a cluster starts over with its files @long', 
   await openFile(page, { name: 'long.json', text: JSON.stringify(session) });
   await expect(page.getByRole('dialog')).toBeHidden();
   await swarm.run('node1', 'for n in $(seq 20); do docker config create c$n note.txt; done');
-  const notice = page.getByRole('complementary', { name: 'Autosave' });
+  const notice = page.getByRole('complementary', { name: 'Saved work' });
   await expect(notice).not.toContainText('Use Share');
   await notice.getByRole('button', { name: 'Start over with my files' }).click();
   await expect(notice).toBeHidden();

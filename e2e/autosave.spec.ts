@@ -30,11 +30,11 @@ test('a killed tab is restored without a question, and can start over @journey',
   const again = await openTab(context);
   expect(await hashOf(again.page)).toBe(hash);
   expect((await again.snapshot()).services.map(({ name }) => name)).toContain('api');
-  const note = again.page.getByRole('complementary', { name: 'Autosave' });
+  const note = again.page.getByRole('complementary', { name: 'Saved work' });
   await expect(note).toContainText('Restored your last cluster: 1 manager, 2 workers');
   await expect(again.page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
   const screen = await again.openTerminal('node1');
-  await screen.expectText(/Session restored/);
+  await screen.expectText(/Cluster restored/);
   await screen.enter('cat note.txt');
   await again.advance(0.2);
   await screen.expectText(/remember\n/);
@@ -124,7 +124,7 @@ test('each tab has its own cluster, and a new one offers a copy of the last @lon
   const second = await openTab(context);
   await waitForAutosave(second.page);
   expect((await second.snapshot()).services.map(({ name }) => name)).not.toContain('mine');
-  const note = second.page.getByRole('complementary', { name: 'Autosave' });
+  const note = second.page.getByRole('complementary', { name: 'Saved work' });
   await expect(note).toContainText('open in another tab');
   await second.run('node1', 'docker service create -q -d --name other nginx:1.26');
   await first.run('node1', 'docker service rm mine');
@@ -161,7 +161,7 @@ test('a replaced cluster is in sight in the list, and is not called the last one
   const replaced = page.getByRole('region', { name: 'My work' }).getByRole('button', { name: /^1 manager, 2 workers/ });
   await expect(replaced).toBeInViewport();
   await replaced.click();
-  await expect(page.getByRole('complementary', { name: 'Autosave' })).toContainText('Restored an autosaved cluster');
+  await expect(page.getByRole('complementary', { name: 'Saved work' })).toContainText('Restored an autosaved cluster');
 });
 
 test('a URL that names a scenario wins, except on a reload @long', async ({ swarm }) => {
@@ -217,7 +217,7 @@ test('a damaged autosave is reported and can be downloaded @long', async ({ cont
   );
   await first.page.close();
   const again = await openTab(context);
-  const note = again.page.getByRole('complementary', { name: 'Autosave' });
+  const note = again.page.getByRole('complementary', { name: 'Saved work' });
   await expect(note).toContainText('cannot be opened');
   const download = again.page.waitForEvent('download');
   await note.getByRole('button', { name: 'Download it' }).click();
@@ -242,7 +242,7 @@ test('the autosaves of a newer version are left alone @long', async ({ context, 
   );
   await page.close();
   const first = await openTab(context);
-  await expect(first.page.getByRole('complementary', { name: 'Autosave' })).toContainText('newer version');
+  await expect(first.page.getByRole('complementary', { name: 'Saved work' })).toContainText('newer version');
   await pause(first.page);
   await first.run('node1', 'docker service create -q -d --name api nginx:1.26');
   const hash = await hashOf(first.page);

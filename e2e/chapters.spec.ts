@@ -40,8 +40,8 @@ test('an election can be dragged and stepped through in both directions', async 
   await expect(swarm.speedButton).toContainText('Slow motion');
   expect([await track.boundingBox(), await election.boundingBox()]).toEqual([place, box]);
 
-  const request = await votesAfter(() => timeBar.getByRole('button', { name: 'Previous moment' }).click());
-  const reply = await votesAfter(() => timeBar.getByRole('button', { name: 'Next moment' }).click());
+  const request = await votesAfter(() => timeBar.getByRole('button', { name: 'Step back' }).click());
+  const reply = await votesAfter(() => timeBar.getByRole('button', { name: 'Step forward' }).click());
   await expect(swarm.stage.locator('[data-flight=vote]').getByText('Vote granted')).toBeVisible();
   expect(await votesAfter(() => page.keyboard.press('PageUp'))).toEqual(request);
   expect(await votesAfter(() => page.keyboard.press('PageDown'))).toEqual(reply);

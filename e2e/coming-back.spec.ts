@@ -326,7 +326,7 @@ test("a sheet's download is work that its link resumes, and deleting a row asks 
 test('the notice of a restored cluster gives way to a command that waits @long', async ({ profile }) => {
   await (await profile.open()).close();
   const tab = await profile.open();
-  const notice = tab.page.getByRole('complementary', { name: 'Autosave' });
+  const notice = tab.page.getByRole('complementary', { name: 'Saved work' });
   await expect(notice).toBeVisible();
   await tab.swarm.terminal('node1').enter('sleep 3');
   await expect(tab.button('Play to continue')).toBeVisible();

@@ -188,7 +188,7 @@ test('Watch it repeats each experiment from the tested moment, and a link opens 
   await expect(page.getByText('2 req/s', { exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const other = new SwarmPage(await context.newPage());
-  await other.openRunning(await page.getByLabel('Link to this moment').inputValue());
+  await other.openRunning(await page.getByLabel('Link to this cluster').inputValue());
   await page.keyboard.press('Escape');
   for (const each of [swarm, other]) await each.advance(5);
   expect(await other.snapshot()).toEqual(await swarm.snapshot());

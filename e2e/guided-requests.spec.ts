@@ -42,7 +42,7 @@ test('a step without a caption shows the story of the call that failed in its lo
   await expect(captionOf(page)).toBeHidden();
   for (const index of [0, 1]) await lesson.region.locator('[data-move]').nth(index).click();
   await expect(wayBack(page)).toBeVisible({ timeout: 30_000 });
-  await expect(page.getByRole('button', { name: 'Next moment' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Step forward' })).toBeVisible();
   await page.getByRole('slider', { name: 'Playhead' }).press('End');
   await expect(captionOf(page)).toContainText('4789');
   await expect(page.locator('.xterm-rows > div').filter({ hasText: /^(Hostname|curl): / })).toHaveCount(3);

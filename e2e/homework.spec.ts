@@ -86,7 +86,7 @@ test('a lesson is graded from a prepared cluster, survives a reload and is hande
   await lesson.answer([1]);
   await swarm.run('node1', 'docker service create -d --name stray redis:7');
   await homework.next();
-  await expect(lesson.region).toContainText('A graded challenge starts from a prepared cluster.');
+  await expect(lesson.region).toContainText('A graded exercise starts from a prepared cluster.');
   const services = async (): Promise<string[]> => (await swarm.snapshot()).services.map(({ name }) => name).sort();
   expect(await services()).toEqual(['cache', 'web']);
   await expect(swarm.timeBar.getByRole('button', { name: /^Pause/ })).toBeVisible();
@@ -104,7 +104,7 @@ test('a lesson is graded from a prepared cluster, survives a reload and is hande
   await expect(lesson.region).toContainText('Use docker service scale.');
   expect(await services()).toEqual(['cache', 'mine', 'web']);
   await homework.solve('node1', SCALE);
-  await expect(lesson.region).toContainText('This challenge has earned 2.5 of 3 points.');
+  await expect(lesson.region).toContainText('This exercise has earned 2.5 of 3 points.');
   await homework.finish();
 
   await expect(homework.item('Scaling')).toContainText('Finished · Points: 3.5 of 4');
@@ -138,7 +138,7 @@ test('a test has one attempt, and Show me keeps the recording from before it @lo
   expect(Object.keys(unfinished.recordings[1]!)).toEqual(['link', 'seal']);
   await homework.take('Quiz');
   for (const name of ['Hint', 'Show me', 'Give up the points']) await lesson.button(name).click();
-  await expect(lesson.region).toContainText('This challenge has earned 0 of 3 points.');
+  await expect(lesson.region).toContainText('This exercise has earned 0 of 3 points.');
   await homework.show();
   const shown = (await resultOf(homework)).items.quiz!;
   await homework.take('Quiz');
@@ -168,7 +168,7 @@ test('an incident records the named causes and the hints, and has the points of 
     await page.getByRole('radio', { name: cause }).check();
     await lesson.button('Check').click();
   };
-  await expect(lesson.region).toContainText('A graded challenge starts from a prepared cluster.');
+  await expect(lesson.region).toContainText('A graded exercise starts from a prepared cluster.');
   await expect(lesson.region).not.toContainText('Your first fix earns');
   expect(await page.locator('body').ariaSnapshot()).not.toContain('4789');
   await lesson.button('Hint').click();
@@ -207,9 +207,9 @@ test('going back to before an incident does not fix it @long', async ({ swarm })
   const { at } = inputs.findLast((input: object) => JSON.stringify(input).includes('/update'));
   await swarm.page.evaluate((seconds) => window.swarmscope.time.look(seconds), at / 1e6 - 0.1);
   await swarm.run('node1', 'docker network create other');
-  await lesson.advanceUntil(() => lesson.region.getByText('you went back to a time before the challenge').isVisible());
+  await lesson.advanceUntil(() => lesson.region.getByText('you went back to a time before the exercise').isVisible());
   await expect(lesson.next).toBeDisabled();
-  await lesson.button('Restart the challenge').click();
+  await lesson.button('Restart the exercise').click();
   await expect(lesson.region).toContainText('The cluster was restored to the start of this step.');
   await expect(lesson.goals).toContainText('not done yet');
 });
@@ -248,7 +248,7 @@ test('a failed goal outlasts a reload, and the replay finds one that an older au
   await swarm.run('node1', SCALE);
   await lesson.advanceUntil(() => lesson.region.getByText('This does not count yet').isVisible());
   await expect(lesson.next).toBeDisabled();
-  await lesson.button('Restart the challenge').click();
+  await lesson.button('Restart the exercise').click();
   await expect(lesson.region).toContainText('The cluster was restored to the start of this step.');
   await homework.solve('node1', SCALE);
 });
@@ -357,5 +357,5 @@ test('a node that is off can be started in a challenge that offers no faults @lo
   await expect(kill).toBeHidden();
   await swarm.advanceUntil('a leader', ({ quorum }) => Boolean(quorum?.leader));
   await homework.solve('node1', SCALE);
-  await expect(homework.lesson.region).toContainText('This challenge has earned 3 of 3 points.');
+  await expect(homework.lesson.region).toContainText('This exercise has earned 3 of 3 points.');
 });

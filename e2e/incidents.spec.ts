@@ -37,7 +37,7 @@ test('an incident hides its fault until the learner names the cause, and a wrong
   await expect(lessonOf(page)).toContainText('The fix removed the cause');
   await expect(lessonOf(page)).toContainText(`${node} no longer blocks 4789/udp`);
   expect(page.url()).not.toContain('data-port-closed');
-  await expect(lessonOf(page)).toContainText('Incident resolved');
+  await expect(lessonOf(page)).toContainText('Problem fixed');
   await expect(lessonOf(page)).toContainText('240 points');
 });
 
@@ -65,5 +65,5 @@ test('a hard incident has a false lead, a hint that costs points, and a link wit
   await expect(page.getByRole('dialog')).toContainText(isFirewall ? 'Telnet' : 'advertised its first one');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Share' }).click();
-  await expect(page.getByLabel('Link to this incident')).toHaveValue(/\?lesson=incident-2-hard$/);
+  await expect(page.getByLabel('Link to this exercise')).toHaveValue(/\?lesson=incident-2-hard$/);
 });

@@ -117,7 +117,7 @@ test('a tooltip appears on hover and on keyboard focus, and Escape hides it @lon
   await expect(page.getByRole('tooltip')).toHaveText(/^Play/);
   await page.keyboard.press('Escape');
   await expect(page.getByRole('tooltip')).toHaveCount(0);
-  await button(swarm, 'Next moment').press('Shift+Tab');
+  await button(swarm, 'Step forward').press('Shift+Tab');
   await expect(button(swarm, 'Play')).toHaveAccessibleDescription(/^Play/);
 });
 

@@ -8,7 +8,7 @@ import { SwarmPage, test } from './support/swarm-page.ts';
 /** Six days take far longer to replay than any test. */
 const ENDLESS = 6 * 24 * 3600 * 1e6;
 
-const progress = (page: Page): Locator => page.getByRole('region', { name: 'Replaying the session' });
+const progress = (page: Page): Locator => page.getByRole('region', { name: 'Replaying the history' });
 const notice = (page: Page): Locator => page.getByRole('complementary', { name: 'Saved work' });
 
 async function sessionOf(page: Page, change: object): Promise<string> {
@@ -30,7 +30,7 @@ test('a cancelled or refused file leaves the cluster as it was, and says so', as
   await progress(page).getByRole('button', { name: 'Cancel' }).click();
   await expect(notice(page)).toContainText('Your cluster was kept');
   await openSaved(page, '{"swarmscope":2}');
-  await expect(page.getByRole('dialog', { name: 'The session could not be opened' })).toContainText(
+  await expect(page.getByRole('dialog', { name: 'The cluster could not be opened' })).toContainText(
     'Your cluster was kept',
   );
   expect(await swarm.snapshot()).toEqual(before);
@@ -74,7 +74,7 @@ test('cancelling the replay of a lesson’s cluster keeps the user’s cluster @
 test('a good link closes the report on a broken one @long', async ({ swarm, page }) => {
   await swarm.open();
   const { address } = await page.evaluate(() => window.swarmscope.share());
-  const report = page.getByRole('dialog', { name: 'The session could not be opened' });
+  const report = page.getByRole('dialog', { name: 'The cluster could not be opened' });
   await page.goto(address.slice(0, -20));
   await expect(report).toBeVisible();
   await page.goto(address);

@@ -359,7 +359,7 @@ test("an example shows that host mode keeps the client's address and ingress doe
   await swarm.open();
   const network = await Network.open(swarm);
   await network.depth('Hop table');
-  await network.view.getByRole('button', { name: 'Examples' }).click();
+  await network.view.getByRole('button', { name: 'Try…' }).click();
   await swarm.page.getByRole('menuitem', { name: 'Ingress or host mode' }).click();
   const run = (step: number) => network.view.getByRole('button', { name: `Run step ${step} of 4` }).click();
   for (const step of [1, 2]) {
@@ -373,7 +373,7 @@ test("an example shows that host mode keeps the client's address and ingress doe
   await run(4);
   await expect(swarm.caption).toContainText('Port 8081 of node1 leads straight to that container');
   await expect(network.hops.filter({ hasText: /SNAT|vxlan0/ })).toHaveCount(0);
-  await expect(network.view.getByRole('region', { name: 'Example' })).toContainText('Host mode keeps it');
+  await expect(network.view.getByRole('region', { name: 'Try it' })).toContainText('Host mode keeps it');
 });
 
 test('the table of networks shows load, failures and the gossip gap, and honours the filter @long', async ({

@@ -31,7 +31,7 @@ test('docker node ls answers in each chapter of a failover, which plays on to it
       expect(await now(swarm)).toBe(before);
     }
     if (phase === 'recap') break;
-    await button(timeBar, 'Next moment').click();
+    await button(timeBar, 'Step forward').click();
     await expect.poll(() => now(swarm)).toBeGreaterThan(before);
   }
   expect(answers.size).toBeGreaterThan(4);

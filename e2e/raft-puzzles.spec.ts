@@ -1,4 +1,4 @@
-/** The Raft puzzles, solved with the controls of the Raft view. */
+/** The Raft exercises, solved with the controls of the Raft view. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { isPuzzle, outline } from '../src/course/outline.ts';
@@ -118,5 +118,5 @@ test('a course that was finished without the puzzles stays finished @long', asyn
   await swarm.open();
   await press(swarm, 'Learn');
   await expect(swarm.page.getByRole('dialog')).toContainText('You have completed the course.');
-  await expect(swarm.page.getByRole('region', { name: 'Raft puzzles' })).toContainText('0/7');
+  await expect(swarm.page.getByRole('region', { name: 'Raft exercises' })).toContainText('0/7');
 });

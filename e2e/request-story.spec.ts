@@ -27,7 +27,7 @@ test('a typed vote is stepped, dragged, shown in three views and linked, and cha
   const track = swarm.timeBar.getByRole('slider', { name: 'Playhead' });
   await track.press('Home');
   await expect(swarm.caption).toContainText('The request enters at node2');
-  await press(swarm, 'Next moment');
+  await press(swarm, 'Step forward');
   await expect(swarm.caption).toContainText('The load balancer on node2 picks');
 
   const { x, y, width } = await swarm.timeBar.getByTitle('To db.1').boundingBox();
@@ -43,7 +43,7 @@ test('a typed vote is stepped, dragged, shown in three views and linked, and cha
   }
 
   await press(swarm, 'Share this moment');
-  const link = await page.getByLabel('Link to this moment').inputValue();
+  const link = await page.getByLabel('Link to this cluster').inputValue();
   await page.keyboard.press('Escape');
   const other = new SwarmPage(await context.newPage());
   await other.openRunning(link);

@@ -58,7 +58,7 @@ async function beginHomework(swarm: SwarmPage, file = LESSON): Promise<HomeworkP
   if (file === LESSON) {
     await expect(homework.lesson.button('Hint')).toBeEnabled();
     await swarm.run('node1', 'echo practised > practice');
-    await homework.lesson.button('Start as homework').click();
+    await homework.lesson.button('Start as an assignment').click();
   }
   await homework.enterName('Ada Lovelcae');
   await homework.take('Scaling');
@@ -111,7 +111,7 @@ test('repeated clicks and keys never give up a challenge @long', async ({ swarm 
   await expect(lesson.button('Show me')).toBeFocused();
   await expectFiles(swarm, 'own.yml', ['own']);
   await homework.solve('node1', 'docker service scale -d web=3');
-  await expect(lesson.region).toContainText('This challenge has earned 2 of 3 points.');
+  await expect(lesson.region).toContainText('This exercise has earned 2 of 3 points.');
 });
 
 for (const [kind, file] of Object.entries({ 'a plain lesson': LESSON, 'an assignment': ASSIGNMENT }))
@@ -155,7 +155,7 @@ for (const [kind, file] of Object.entries({ 'a plain lesson': LESSON, 'an assign
     await showOpen(page);
     await expect(autosaves).toHaveCount(file === LESSON ? 3 : 2);
     await autosaves.nth(1).getByRole('button').first().click();
-    await terminal.expectText('Session restored');
+    await terminal.expectText('Cluster restored');
     await expectFiles(swarm, 'solution', ['web scaled to 3']);
 
     await page.getByRole('banner').getByRole('button', { name: 'Learn' }).click();

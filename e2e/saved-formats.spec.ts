@@ -164,7 +164,7 @@ test('a lesson whose cluster is damaged can still be read @long', async ({ swarm
   const file = JSON.stringify({ swarmscopeLesson: 1, title: 'Damaged', moment: '2.AAAA', steps });
   await swarm.open();
   await openFile(page, { name: 'a.lesson.json', text: file }, 'Take the lesson');
-  await expect(page.getByRole('dialog', { name: 'The session could not be opened' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'The cluster could not be opened' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('Read me.');
 });

@@ -23,18 +23,18 @@ test('the picture follows a lost node, and Next goes through the decision', asyn
   await swarm.nextUntilDrawn(stage.getByText('Which node gets db.1?'));
   await expect(step).toContainText('Eligible nodes: 4 of 5');
   await expect(node3).toContainText('Its status is Down.');
-  await page.getByRole('button', { name: 'Next moment' }).click();
+  await page.getByRole('button', { name: 'Step forward' }).click();
   await expect(step).toContainText('Rank');
-  await page.getByRole('button', { name: 'Next moment' }).click();
+  await page.getByRole('button', { name: 'Step forward' }).click();
   await expect(stage.locator('[data-standing=chosen]').getByText('db.1')).toBeVisible();
-  await page.getByRole('button', { name: 'Previous moment' }).click();
+  await page.getByRole('button', { name: 'Step back' }).click();
   await expect(step).toContainText('Rank');
 
   await stage.getByRole('button', { name: /^db \d/ }).click();
   await page.getByRole('menuitemradio', { name: 'vote' }).click();
   await expect(heading).toContainText('Earlier: Why vote.2');
   await expect(node3).toContainText(/Now:.*Powered off/);
-  await stage.getByRole('button', { name: 'Follow the story' }).click();
+  await stage.getByRole('button', { name: 'Follow the caption' }).click();
   await expect(heading).toHaveText('Which node gets db.1?');
 });
 

@@ -1,6 +1,8 @@
 /** The exports of the share dialog: images, video, terminal recordings, events, a script and a handout. */
+
 import { readFile } from 'node:fs/promises';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { openFile } from './support/open.ts';
 import { chooseFormat } from './support/other-format.ts';
 import { test } from './support/swarm-page.ts';
 import { readVideo } from './support/video-file.ts';
@@ -24,7 +26,7 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
   await terminal.enter('docker service scale -d web=3');
   await swarm.advance(3);
   await page.getByRole('button', { name: 'Share this moment' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Share this moment' });
+  const dialog = page.getByRole('dialog', { name: 'Share' });
 
   const svg = await saved(page, 'SVG image');
   expect(svg.name).toMatch(/^swarmscope-first-swarm-\d+s\.svg$/);
@@ -66,10 +68,7 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
   await player.getByRole('slider', { name: 'Position' }).press('End');
   await isShown();
   await player.getByRole('button', { name: 'Close' }).click();
-  await page.getByRole('button', { name: 'Share this moment' }).click();
-  await dialog
-    .getByLabel('Open a session or an asciicast')
-    .setInputFiles({ name: cast.name, mimeType: 'application/x-asciicast', buffer: cast.bytes });
+  await openFile(page, { name: cast.name, mimeType: 'application/x-asciicast', buffer: cast.bytes });
   await player.getByRole('slider', { name: 'Position' }).press('End');
   await isShown();
   await player.getByRole('button', { name: 'Close' }).click();
@@ -184,7 +183,7 @@ test('a video shows the clock, and says when it skips and when it is slowed @lon
     return texts;
   });
   await openVideoExport(page);
-  await page.getByRole('button', { name: 'Latest story' }).click();
+  await page.getByRole('button', { name: 'Latest action' }).click();
   for (const line of [/0:\d\d\.\d{3} Skipping a wait ×[1-9]/, /0:\d\d\.\d{3} Slow motion ×0\./])
     await expect.poll(async () => (await drawn.jsonValue()).join(' '), { timeout: 80_000 }).toMatch(line);
 });
@@ -197,7 +196,7 @@ test("a story's video shows its progress, and Cancel returns to the live end @lo
   const { now, eventCount } = await swarm.snapshot();
   await openVideoExport(page);
   const dialog = page.getByRole('dialog', { name: 'Save a video' });
-  await dialog.getByRole('button', { name: 'Latest story' }).click();
+  await dialog.getByRole('button', { name: 'Latest action' }).click();
   await expect(dialog.getByRole('progressbar')).not.toHaveAttribute('value', '0');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await expect(dialog).toContainText('The export was cancelled.');
@@ -211,5 +210,5 @@ test('the dialog opens together with its link, so that no button moves under the
   await swarm.open();
   await page.getByRole('button', { name: 'Share this moment' }).click();
   // Focus is set only once, when the dialog opens.
-  await expect(page.getByRole('textbox', { name: 'Link to this moment' })).toBeFocused();
+  await expect(page.getByRole('textbox', { name: 'Link to this cluster' })).toBeFocused();
 });

@@ -17,7 +17,7 @@ test('a shared link opens the same moment in another page, which continues from 
   await swarm.advance(12.3);
   await swarm.view('Raft').click();
   await page.getByRole('button', { name: 'Share this moment' }).click();
-  const link = await page.getByLabel('Link to this moment').inputValue();
+  const link = await page.getByLabel('Link to this cluster').inputValue();
   expect(link.length).toBeLessThan(2000);
 
   const other = new SwarmPage(await context.newPage());

@@ -208,7 +208,7 @@ test("an example project supplies a sheet's files @long", async ({ swarm }) => {
   const { page } = swarm;
   await openLinked(swarm, `# Lab\n${fenced('docker stack deploy -c docker-compose.yml demo')}`);
   await button(page, 'Hosts and files…').click();
-  await button(page, 'Use an example').click();
+  await button(page, "Use a scenario's files").click();
   await page.getByRole('menuitem', { name: 'microservices' }).click();
   await button(page, 'Start over with these').click();
   await press(swarm, cards(page));

@@ -115,7 +115,7 @@ test('the private values of a folder leave the page only on request @long', asyn
   await page.getByText('Other formats').click();
   for (const name of ['Download as a file', 'Events as JSON', 'Script for real Docker hosts', 'Terminal as asciicast'])
     expect(await download(name), name).not.toMatch(/PRIVATE(?! KEY)|UNUSED/);
-  const link = page.getByRole('textbox', { name: 'Link to this moment' });
+  const link = page.getByRole('textbox', { name: 'Link to this cluster' });
   const address = await link.inputValue();
   await page.getByRole('checkbox', { name: 'Replace private values' }).uncheck();
   await expect(link).not.toHaveValue(address);

@@ -33,21 +33,21 @@ async function makeHomework(swarm: SwarmPage): Promise<Locator> {
   const editor = dialog(page, 'Edit the assignment');
   await editor.getByLabel('Lesson or test to add').selectOption('test-consensus');
   await button(editor, 'Add').click();
-  await editor.getByLabel('Id of an incident').fill('incident-18-easy');
-  await button(editor, 'Add the incident').click();
+  await editor.getByLabel('Id of an exercise').fill('incident-18-easy');
+  await button(editor, 'Add the exercise').click();
   return editor;
 }
 
 test('an assignment is made, reordered and shared, and its file restores it @long', async ({ swarm }) => {
   const { page } = swarm;
   const editor = await makeHomework(swarm);
-  await button(editor, 'Hard incident').click();
-  await expect(itemsIn(editor)).toHaveText([/Raft consensus\d+ points/, /Incident 18/, /Hard incident/]);
-  await button(editor, 'Move Incident 18 up').click();
-  await button(editor, 'Remove Incident 18').click();
+  await button(editor, 'Hard exercise').click();
+  await expect(itemsIn(editor)).toHaveText([/Raft consensus\d+ points/, /Troubleshooting 18/, /Hard exercise/]);
+  await button(editor, 'Move Troubleshooting 18 up').click();
+  await button(editor, 'Remove Troubleshooting 18').click();
   await button(editor, 'Undo the last edit').click();
   await editor.getByLabel('Title').fill('Raft');
-  await expect(itemsIn(editor)).toHaveText([/Incident 18/, /Raft consensus/, /Hard incident/]);
+  await expect(itemsIn(editor)).toHaveText([/Troubleshooting 18/, /Raft consensus/, /Hard exercise/]);
   expect(await seriousFindings(swarm, 'dialog')).toEqual([]);
 
   await button(editor, 'Share').click();
@@ -87,18 +87,18 @@ test('an edit of a shared assignment is confirmed, or made in a copy @long', asy
   const warning = dialog(page, 'Students may have this assignment already');
   await button(editor, 'Share').click();
   await button(page, 'Edit the assignment').click();
-  await button(editor, 'Move Incident 18 up').click();
-  await button(editor, 'Remove Incident 18').click();
-  await expect(warning).toContainText('Work on “Incident 18” will no longer count.');
+  await button(editor, 'Move Troubleshooting 18 up').click();
+  await button(editor, 'Remove Troubleshooting 18').click();
+  await expect(warning).toContainText('Work on “Troubleshooting 18” will no longer count.');
   await page.keyboard.press('Escape');
-  await expect(itemsIn(editor)).toHaveText([/Incident 18/, /Raft consensus/]);
-  await button(editor, 'Remove Incident 18').click();
+  await expect(itemsIn(editor)).toHaveText([/Troubleshooting 18/, /Raft consensus/]);
+  await button(editor, 'Remove Troubleshooting 18').click();
   await button(warning, 'Change a copy').click();
   await expect(editor.getByLabel('Title')).toHaveValue('Homework 2 (copy)');
   await expect(itemsIn(editor)).toHaveCount(1);
   await button(page, 'Back to Teach').click();
   await button(page, 'Edit the assignment Homework 2').click();
-  await button(editor, 'Easy incident').click();
+  await button(editor, 'Easy exercise').click();
   await button(warning, 'Change it anyway').click();
   await expect(itemsIn(editor)).toHaveCount(3);
 });
@@ -118,7 +118,7 @@ test('a recorded lesson earns points once a step is a challenge @long', async ({
   const id = /^assignment: .+$/m.exec(await download(page))![0];
   await page.keyboard.press('Escape');
 
-  await page.getByLabel('Challenge, graded in an assignment').check();
+  await page.getByLabel('Exercise, graded in an assignment').check();
   await page.reload();
   await button(page, 'Teach').click();
   await button(page, 'Share as an assignment').click();
@@ -257,7 +257,7 @@ test.describe('?lesson=URL', () => {
     await page.keyboard.press('Escape');
 
     await lesson.button('Finish').click();
-    await lesson.button('Start as homework').click();
+    await lesson.button('Start as an assignment').click();
     await homework.enterName('Ada');
     await homework.take('From afar');
     await homework.next();

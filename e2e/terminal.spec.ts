@@ -323,6 +323,6 @@ test('reopening a session keeps its last command in sight @long', async ({ swarm
     await swarm.run('node2', `docker node update --label-add round=${round} node2`);
     await page.evaluate(() => window.swarmscope.share());
     await page.reload();
-    await terminal.expectText(/web=2\nweb scaled to 2\nSession restored\.\ndocker@node1:~\$$/);
+    await terminal.expectText(/web=2\nweb scaled to 2\nCluster restored\.\ndocker@node1:~\$$/);
   }
 });

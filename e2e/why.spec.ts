@@ -218,5 +218,5 @@ test('the quorum keeps its findings while no manager runs @long', async ({ swarm
   for (const manager of ['node1', 'node2', 'node3']) await fault(swarm, 'power-off', manager);
   await swarm.advance(5);
   await expect(swarm.inspector).toContainText('No manager is running.');
-  await expect(swarm.inspector.getByRole('list', { name: 'Findings' })).toContainText('The swarm has no quorum');
+  await expect(swarm.inspector.getByRole('list', { name: 'Its problems' })).toContainText('The swarm has no quorum');
 });

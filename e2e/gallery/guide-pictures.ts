@@ -44,9 +44,9 @@ export const GUIDE_PICTURES: Record<string, Arrange> = {
       await editor.getByLabel('Lesson or test to add').selectOption(id);
       await press(editor, 'Add');
     }
-    await editor.getByLabel('Id of an incident').fill('incident-18-easy');
-    await press(editor, 'Add the incident');
-    await editor.getByRole('button', { name: 'Remove Incident 18' }).waitFor();
+    await editor.getByLabel('Id of an exercise').fill('incident-18-easy');
+    await press(editor, 'Add the exercise');
+    await editor.getByRole('button', { name: 'Remove Troubleshooting 18' }).waitFor();
     return editor;
   },
 

@@ -51,7 +51,7 @@ if (isWanted('election'))
   await camera.visit(ELECTION, async ({ page }) => {
     // Without a video encoder, Share exports a GIF: the only animation that every Markdown viewer plays.
     await page.evaluate(() => Reflect.deleteProperty(window, 'VideoEncoder'));
-    for (const name of ['Share this moment', 'Save a video', 'Latest story'])
+    for (const name of ['Share this moment', 'Save a video', 'Latest action'])
       await page.getByRole('button', { name }).click();
     const download = await page.waitForEvent('download', { timeout: 900_000 });
     save('election.gif', readFileSync(await download.path()));

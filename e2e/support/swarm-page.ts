@@ -153,7 +153,7 @@ export class SwarmPage extends CanvasPage {
   async nextUntilDrawn(drawing: Locator): Promise<void> {
     for (let step = 0; step < 30 && (await drawing.count()) === 0; step++) {
       const before = await this.page.evaluate(() => window.swarmscope.time.now());
-      await this.page.getByRole('button', { name: 'Next moment' }).click();
+      await this.page.getByRole('button', { name: 'Step forward' }).click();
       await this.page.waitForFunction((then) => window.swarmscope.time.now() > then, before);
       await this.painted();
     }

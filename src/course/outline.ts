@@ -109,7 +109,7 @@ export const outline: readonly Chapter[] = [
   { id: 'project', title: t`Final project`, lessons: ['final-project'] },
   {
     id: 'puzzles',
-    title: t`Raft puzzles`,
+    title: t`Raft exercises`,
     lessons: [
       'puzzle-elect',
       'puzzle-split-vote',
@@ -162,7 +162,7 @@ export const paths: readonly Path[] = [
   track(t`Managers and Raft`, ['consensus', 'raft']),
   track(t`Networks and applications`, ['networking', 'shipping', 'applications']),
   track(t`Swarm in production`, ['releases', 'operating', 'project']),
-  track(t`Raft puzzles`, ['puzzles']),
+  track(t`Raft exercises`, ['puzzles']),
 ];
 
 /** The ids of lessons that are now part of another. They still open, and their saved progress is kept. */

@@ -82,7 +82,7 @@ export class Challenges {
   ): Promise<ChallengeReplay> {
     const { branches: _branches, branch: _branch, ...saved } = await decodeLink(recording.link);
     const takeover = saved.inputs[takeoverIn(saved.inputs)];
-    if (takeover?.kind !== 'reseed') throw new InvalidSessionError(t`This is not the recording of a challenge.`);
+    if (takeover?.kind !== 'reseed') throw new InvalidSessionError(t`This is not the recording of an exercise.`);
     const prepared = await this.#prepare(challenge, onProgress, saved.outcome?.engine);
     const { now, executed } = restoreWorld(prepared.checkpoint);
     const isSameStart = takeover.at === now && takeover.after === executed;

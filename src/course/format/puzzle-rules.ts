@@ -33,12 +33,12 @@ export function foulOf({ kind, data }: TraceEvent): Foul | null {
 export function foulText(foul: Foul): string {
   switch (foul) {
     case 'released':
-      return t`A puzzle counts only if the messages are held from start to finish. Restart the step.`;
+      return t`This exercise counts only if the messages are held from start to finish. Restart the step.`;
     case 'other-move':
-      return t`Only the buttons of the Raft view are moves in a puzzle. Press Undo, or restart the step.`;
+      return t`Only the buttons of the Raft view are moves in this exercise. Press Undo, or restart the step.`;
     case 'by-hand':
-      return t`Solve this challenge as on a real swarm, where nobody can hold a message or end a timer. Restart the step.`;
+      return t`Solve this exercise as on a real swarm, where nobody can hold a message or end a timer. Restart the step.`;
     case 'before-start':
-      return t`You have gone back to before the puzzle began. Restart the step.`;
+      return t`You have gone back to before the exercise began. Restart the step.`;
   }
 }

@@ -130,7 +130,7 @@ function withSurroundings(exercise: Exercise, lead: FalseLead): Exercise {
 
 function lessonOf(id: string, number: number, kind: Kind, exercise: Exercise, falseLead: FalseLead | null): Incident {
   const { level } = kind;
-  const title = t`Incident ${number}`;
+  const title = t`Troubleshooting ${number}`;
   const rules = pointRules(level);
   return {
     id,

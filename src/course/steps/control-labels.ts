@@ -51,8 +51,8 @@ export const CONTROL_LABELS: Readonly<Partial<Record<PagePart, Readonly<Record<s
   },
   history: {
     History: 'Verlauf',
-    'Previous moment': 'Voriger Moment',
-    'Next moment': 'Nächster Moment',
+    'Step back': 'Voriger Moment',
+    'Step forward': 'Nächster Moment',
     Outages: 'Ausfälle',
   },
   suggestions: { 'Suggested commands': 'Vorgeschlagene Befehle' },

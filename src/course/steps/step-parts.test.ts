@@ -42,7 +42,7 @@ describe('a step shows', () => {
     ['Klicke links auf Hinzufügen und warte.', 'add'],
     ['Add service is on the left.', 'add'],
     ['“Share” makes the link.', 'share'],
-    ['`Next moment` skips the wait.', 'history'],
+    ['`Step forward` skips the wait.', 'history'],
     ['Press Kill on the left.', 'faults'],
     ['Read the caption.', 'caption'],
     ['Press **Why?** beside the text.', 'caption'],

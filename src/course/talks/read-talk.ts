@@ -46,7 +46,7 @@ const stopSchema = v.strictObject({
       text(MAX_ADDRESS),
       v.check(
         (lesson) => isLesson(lesson) || isWebAddress(lesson),
-        ({ input: lesson }) => t`“${lesson}” is neither a lesson, nor an incident, nor the address of a lesson file.`,
+        ({ input: lesson }) => t`“${lesson}” is neither a lesson, nor an exercise, nor the address of a lesson file.`,
       ),
     ),
   ),

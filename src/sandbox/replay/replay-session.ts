@@ -50,7 +50,7 @@ export async function replaySavedSession(
     if (error instanceof InvalidSessionError) throw error;
     // The engine threw on an input, which a valid session never causes.
     throw new InvalidSessionError(
-      t`This session cannot be played: ${error instanceof Error ? error.message : String(error)}`,
+      t`This saved cluster cannot be played: ${error instanceof Error ? error.message : String(error)}`,
     );
   }
 }

@@ -30,14 +30,14 @@ export async function decodeLink(link: string): Promise<SavedSession> {
     throw new InvalidSessionError(
       isOtherFormat
         ? t`This link was made by another version of Swarmscope, in a format that this version does not know.`
-        : t`This link contains no session: it was truncated or changed.`,
+        : t`This link contains no cluster: it was truncated or changed.`,
     );
   }
   let text: string;
   try {
     text = await decompress(link.slice(LINK_PREFIX.length), MAX_UNPACKED);
   } catch (error) {
-    if (error instanceof TooLarge) throw new InvalidSessionError(t`This session is too long to be read.`);
+    if (error instanceof TooLarge) throw new InvalidSessionError(t`This cluster's history is too long to be read.`);
     // Every decoder error means the same to the user: the link is not the one that was sent.
     throw new InvalidSessionError(t`This link is broken: it was truncated or changed.`);
   }
@@ -53,15 +53,15 @@ function fromLink(value: unknown): unknown {
 
 /** Expands the columns of a run into a list of inputs. */
 function fromColumns(run: unknown): object {
-  const broken = new InvalidSessionError(t`This session is broken: its inputs cannot be read.`);
+  const broken = new InvalidSessionError(t`This saved cluster is broken: its inputs cannot be read.`);
   if (!v.is(runInColumns, run)) throw broken;
   const { what, of, at, after, id } = run.inputs;
   // A recording stops at this length, so no link was made of a longer one.
-  if (of.length > MAX_INPUTS) throw new InvalidSessionError(t`This session has more than ${MAX_INPUTS} inputs.`);
+  if (of.length > MAX_INPUTS) throw new InvalidSessionError(t`This saved cluster has more than ${MAX_INPUTS} inputs.`);
   // A large input can be referenced many times.
   const sizes = what.map((input) => JSON.stringify(input).length);
   if (of.reduce((sum, index) => sum + (sizes[index] ?? 0), 0) > MAX_EXPANDED)
-    throw new InvalidSessionError(t`This session is too long to be read.`);
+    throw new InvalidSessionError(t`This cluster's history is too long to be read.`);
   let last = { at: 0, after: 0, id: 0 };
   const inputs = of.map((index, row) => {
     const input = what[index];

@@ -19,7 +19,7 @@ export function parseSessionJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new InvalidSessionError(t`This is not a session file: it cannot be read as JSON.`);
+    throw new InvalidSessionError(t`This is not a saved cluster: it cannot be read as JSON.`);
   }
 }
 
@@ -36,10 +36,10 @@ export function validateSession(value: unknown): SavedSession {
 
 function checkSession(value: unknown): void {
   const format = fieldsOf(value).swarmscope;
-  if (format === undefined) throw new InvalidSessionError(t`This is not a Swarmscope session file.`);
+  if (format === undefined) throw new InvalidSessionError(t`This is not a cluster saved by Swarmscope.`);
   if (format !== 1 && format !== 2)
     throw new InvalidSessionError(
-      t`This session was made by another version of Swarmscope, in a format that this version does not know.`,
+      t`This saved cluster was made by another version of Swarmscope, in a format that this version does not know.`,
     );
   if (!v.is(sessionSchema, value)) throw incomplete();
   const { inputs, at, branches, branch } = value;
@@ -50,14 +50,14 @@ function checkSession(value: unknown): void {
 }
 
 function incomplete(): InvalidSessionError {
-  return new InvalidSessionError(t`This session is incomplete: parts of it are missing.`);
+  return new InvalidSessionError(t`This saved cluster is incomplete: parts of it are missing.`);
 }
 
 function checkInputs(inputs: readonly unknown[], end: Micros): void {
   let before = 0;
   for (const input of inputs) {
     if (!v.is(inputSchema, input) || input.at < before || input.at > end)
-      throw new InvalidSessionError(t`This session is broken: one of its inputs is invalid.`);
+      throw new InvalidSessionError(t`This saved cluster is broken: one of its inputs is invalid.`);
     before = input.at;
   }
 }

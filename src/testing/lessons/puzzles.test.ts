@@ -1,4 +1,4 @@
-/** The Raft puzzles: their counts, their pictures, their rules and their grading. `course.test.ts` plays them as lessons. */
+/** The Raft exercises: their counts, their pictures, their rules and their grading. `course.test.ts` plays them as lessons. */
 import { describe, expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';
 import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';

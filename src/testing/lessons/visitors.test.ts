@@ -18,18 +18,18 @@ const complaints = ({ visitors }) => complaintsOf(visitors.applications);
 const NOTICED = {
   'voting-by-hand': { Recap: [] },
   'voting-stack': { 'Maintenance day': expect.anything(), 'Running, and wrong': ['votes lost'] },
-  blog: { 'Ready for the next release': [], 'Challenge: release version 2': [], Recap: [] },
+  blog: { 'Ready for the next release': [], 'Exercise: release version 2': [], Recap: [] },
   shop: { 'Names hold it together': [], Recap: [] },
   'shop-bad-day': {
     'A node dies': expect.arrayContaining(['Invoicing fails']),
     'The node returns': [],
-    'Challenge: release version 2': [],
+    'Exercise: release version 2': [],
     Recap: [],
   },
   'drupal-and-postgres': {
     'The site is up': [],
     'Only where it is needed': [],
-    'Challenge: add a cache': [],
+    'Exercise: add a cache': [],
     Recap: [],
   },
 };

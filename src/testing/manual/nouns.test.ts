@@ -7,8 +7,8 @@ import { expect, test } from 'vitest';
 const SYNONYMS =
   /\b(scenes?|presets?|stor(y|ies)|chapters?|challenges?|puzzles?|incidents?|homework|tour|timeline|scrubber|autosaves?|findings|(this|your|saved) session|(next|previous) moment)\b/i;
 
-// Teachers present scenes, errors in a file name its keys, and programs read the columns of the class results.
-const FOR_TEACHERS = /presenting|talks|course\/(format|playtest)|roster-table/;
+// Teachers present scenes, errors in a file name its keys, programs read the class results, and the search knows old words.
+const EXEMPT = /presenting|talks|course\/(format|playtest)|roster-table|palette\/keywords/;
 
 const section = (file, title) => readFileSync(file, 'utf8').split(`## ${title}\n`)[1].split('\n## ')[0];
 const proseOf = (text) => text.replace(/`[^`]*`|\]\([^)]*\)|\{\w+[,}]|incident-\d/g, '');
@@ -25,7 +25,7 @@ test.each(section('docs/index.md', 'Students').match(/[\w-]+\.md/g))('%s uses no
 test('the page uses no synonym', { tags: ['long'] }, async () => {
   const [catalog] = await getCatalogs(getConfig());
   const messages = Object.values(await catalog.collect())
-    .filter(({ origin }) => origin.some(([file]) => !FOR_TEACHERS.test(file)))
+    .filter(({ origin }) => origin.some(([file]) => !EXEMPT.test(file)))
     .map(({ message }) => message);
   expect(messages).toContain('Kill the leader');
   expect(messages.filter((message) => SYNONYMS.test(proseOf(message)))).toEqual([]);

@@ -37,7 +37,7 @@ const none: readonly Bookmark[] = [];
 /** Returns the name of a bookmark that the user has not named. */
 export function defaultName(at: Micros): string {
   const time = timeText(at, 1);
-  return t`Moment ${time}`;
+  return t`Bookmark ${time}`;
 }
 
 /** Bookmarks the moment that is shown and returns the bookmark's id. */

@@ -31,7 +31,7 @@ export function followRequest(request: RequestRef, ms?: number): Promise<boolean
   return reported(async () => {
     await presentShown();
     const { isFound } = await afterSetup(() => call({ call: 'follow', request, ...(ms !== undefined && { ms }) }));
-    if (!isFound) throw new Error(t`It is not in the history that leads to this moment.`);
+    if (!isFound) throw new Error(t`It is not in the history that leads to this time.`);
     const { view, setView, select } = useCluster.getState();
     if (view === 'raft' || view === 'orchestration') setView('cluster');
     select(null);

@@ -42,7 +42,7 @@ export const keyBindings: readonly KeyBinding[] = [
   { keys: [','], does: t`Step back one event`, press: () => void lookAt('back') },
   { keys: ['<'], does: t`Go back to before the last command or fault`, press: () => void lookAt('command') },
   { keys: ['n'], does: t`Back to now`, press: () => void lookAt('now') },
-  { keys: ['m'], does: t`Bookmark this moment`, press: () => void addBookmark() },
+  { keys: ['m'], does: t`Add a bookmark`, press: () => void addBookmark() },
   {
     keys: ['[', ']'],
     does: t`Slower or faster`,

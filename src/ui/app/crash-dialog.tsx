@@ -24,7 +24,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
     <Dialog title={t`The simulation has stopped`} width="w-[720px]">
       <p className="text-t2">
         {crash.session
-          ? t`This is a bug in Swarmscope, not something you did wrong. The saved session reproduces it exactly.`
+          ? t`This is a bug in Swarmscope, not something you did wrong. The saved cluster reproduces it exactly.`
           : t`If a download or the connection has failed, reloading the page can help.`}
       </p>
       <dl className="my-3 grid grid-cols-[auto_1fr] gap-x-4 gap-y-1">
@@ -47,7 +47,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
             icon={Download}
             onClick={() => download().catch((error: Error) => setReason(error.message))}
           >
-            {t`Download the session`}
+            {t`Download the cluster`}
           </Button>
         )}
         {!crash.session && (

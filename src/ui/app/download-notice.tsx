@@ -17,7 +17,7 @@ export function DownloadNotice(): JSX.Element | null {
       <div className="space-y-2">
         {hasMissingPart && <p>{t`A part of the page could not be loaded.`}</p>}
         {isWaiting && (
-          <p>{t`A part of the simulator could not be downloaded. Commands and autosave may wait until it arrives. Check your connection; the page keeps trying.`}</p>
+          <p>{t`A part of the simulator could not be downloaded. Commands and saving may wait until it arrives. Check your connection; the page keeps trying.`}</p>
         )}
         <ReloadButton />
       </div>

@@ -9,7 +9,7 @@ import { isRunningScript, onCommandRun, onFaultCaused } from '../state/worker-cl
 const TAKES_EFFECT_WITHIN: Micros = 5_000_000;
 
 /** Calls the listener at most once for each command or fault. */
-export function onOwnStory(listener: () => void): void {
+export function onOwnStory(listener: (story: StoryView) => void): void {
   let action: { after: EventId; until?: Micros } | null = null;
   const noteAction = (): void => {
     action = isRunningScript() ? null : { after: useCluster.getState().snapshot?.eventCount ?? 0 };
@@ -24,7 +24,7 @@ export function onOwnStory(listener: () => void): void {
     const isElsewhere = isPast(state) || sessionNumber !== before.sessionNumber;
     const isOwn = !isElsewhere && snapshot.story && followsInput(snapshot.story, events.list, action.after);
     if (isOwn || isElsewhere || snapshot.now > action.until) action = null;
-    if (isOwn) listener();
+    if (isOwn) listener(snapshot.story!);
   });
 }
 

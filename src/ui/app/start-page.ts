@@ -39,7 +39,10 @@ export function startPage(): void {
   startTheme();
   startPresentationMode();
   startTerminals();
-  onOwnStory(makeRoomForStory);
+  onOwnStory(({ steps }) => {
+    // `docker swarm init` prints the join command, which the user needs next.
+    if (!steps.includes('founded')) makeRoomForStory();
+  });
   makeRoomForRequests();
   startEditors();
   startPreviews();

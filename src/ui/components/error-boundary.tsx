@@ -59,7 +59,7 @@ export function PageFailure({ error }: Failure): JSX.Element {
     <main role="alert" className="mx-auto grid h-dvh max-w-[720px] content-center justify-items-start gap-3 p-5">
       <h1 className="text-heading font-[650]">{t`The page has crashed`}</h1>
       <p className="text-t2">
-        {t`This is a bug in Swarmscope, not something you did wrong. Your session is saved and continues after a reload.`}
+        {t`This is a bug in Swarmscope, not something you did wrong. Your cluster is saved and continues after a reload.`}
       </p>
       <ReloadButton />
       <pre

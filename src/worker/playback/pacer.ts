@@ -151,7 +151,7 @@ export class Pacer {
     if (!this.isOn(pacing.change) || factor >= 1) return plain;
     const isVote = pacing.isVote === true;
     const rate = this.#slowed(factor, isVote) ?? base;
-    const slowed = isVote ? REASONS.voting.words : pacing.change === 'scheduling' ? REASONS.deciding.words : t`story`;
+    const slowed = isVote ? REASONS.voting.words : pacing.change === 'scheduling' ? REASONS.deciding.words : t`step`;
     return rate < base ? { rate, slowed, skipping: null } : plain;
   }
 

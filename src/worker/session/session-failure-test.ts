@@ -72,7 +72,7 @@ export class SessionFailureTest {
       if (!latest || !script) throw new CallError(t`The latest failure test has no experiment "${id}".`);
       if (this.#context.follower()) throw new CallError(t`End the comparison first.`);
       if (!playback.loaded.travel.branches.every(({ recording }) => recording.complete))
-        throw new CallError(t`This session is too long to go back to the moment of the test.`);
+        throw new CallError(t`This cluster's history is too long to go back to the time of the test.`);
       const { recording, world } = playback.loaded.travel.branches[latest.branch - 1]!;
       if (recording.inputs[latest.position.inputs - 1] !== latest.lastInput || world.now < latest.position.at)
         throw new CallError(t`The cluster that was tested has been undone. Run the test again.`);

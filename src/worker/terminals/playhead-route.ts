@@ -135,9 +135,7 @@ export class PlayheadRoute implements ShellRoute {
     const peeked = this.#playhead.travel.shown.peek(host, request, { failsWithoutLeader: true });
     if ((peeked?.response?.status ?? 0) < 500) return peeked;
     if (!this.#isOffRecord)
-      this.#playhead.note(
-        t`${host} reaches no leader at this moment. With time running, Docker would wait up to 20 s.`,
-      );
+      this.#playhead.note(t`${host} reaches no leader at this time. With time running, Docker would wait up to 20 s.`);
     this.#isOffRecord = true;
     return peeked;
   }

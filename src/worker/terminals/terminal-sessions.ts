@@ -116,7 +116,7 @@ export class TerminalSessions {
   /** Restores the screens of saved work. The old prompt and an earlier restore's note would push the last command out of sight. */
   restore(screens: Readonly<Record<string, string>>, states: Readonly<Record<string, SavedShell>> = {}): void {
     this.#unopened = new Map(Object.entries(states));
-    const note = noteLine(t`Session restored.`);
+    const note = noteLine(t`Cluster restored.`);
     for (const [host, text] of Object.entries(screens)) {
       if (!this.#runner.host(host)) continue;
       const lastLine = text.lastIndexOf('\n') + 1;

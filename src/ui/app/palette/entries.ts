@@ -94,7 +94,7 @@ export function entriesOfQuery(query: string): Entry[] {
     const minutes = Number(second ?? first ?? 0);
     const at = Math.round((hours * 3600 + minutes * 60 + Number(seconds)) * 1e6);
     const time = timeText(at, 1);
-    return [{ group: t`Moment`, text: t`Go to ${time}`, run: () => void lookAt({ at }) }];
+    return [{ group: t`Time`, text: t`Go to ${time}`, run: () => void lookAt({ at }) }];
   }
   const stop = /^stop (?:at |when )?(.+)$/i.exec(text);
   return stop ? [stopping(stop[1]!)] : [];
@@ -157,8 +157,8 @@ function showing(): Entry[] {
     show(t`Smaller terminal text`, () => changeTerminalTextSize(-1), KEYWORDS.textSize),
     show(t`Presentation mode`, () => changeSettings({ presentationMode: !useSettings.getState().presentationMode })),
     ...(hasCapability('scenarios') ? [show(t`Assumptions and inferred calls`, () => openDialog('assumptions'))] : []),
-    show(t`Share this moment`, () => openDialog('share')),
-    show(t`Present: speaker notes, clicker keys, prepared scenes`, () => void present()),
+    show(t`Share`, () => openDialog('share')),
+    show(t`Present: speaker notes, clicker keys, prepared talks`, () => void present()),
   ];
 }
 
@@ -327,10 +327,10 @@ function comparing(): Entry[] {
 function bookmarks(): Entry[] {
   const list = bookmarksOf(useBookmarks.getState(), useCluster.getState().sessionNumber);
   return [
-    { group: t`Moment`, text: t`Bookmark this moment`, run: () => void addBookmark() },
+    { group: t`Time`, text: t`Add a bookmark`, run: () => void addBookmark() },
     ...list.map((bookmark): Entry => {
       const [name, time] = [bookmark.name, timeText(bookmark.at, 1)];
-      return { group: t`Moment`, text: t`Bookmark: ${name} at ${time}`, run: () => void goToBookmark(bookmark) };
+      return { group: t`Time`, text: t`Bookmark: ${name} at ${time}`, run: () => void goToBookmark(bookmark) };
     }),
   ];
 }
@@ -358,7 +358,7 @@ function moments(snapshot: Snapshot, events: readonly TraceEvent[]): Entry[] {
     .slice(-MOMENTS)
     .reverse()
     .map((event) => ({
-      group: t`Moment`,
+      group: t`Time`,
       text: `${timeText(event.at, 1)} ${sentenceText(event, names)}`,
       run: () => {
         void lookAt({ event: event.id });

@@ -121,7 +121,7 @@ function ChallengeBox({ isChallenge }: { isChallenge: boolean }) {
         checked={isChallenge}
         onChange={(isChecked) => changeStep({ kind: isChecked ? 'challenge' : undefined })}
       >
-        {t`Challenge, graded in an assignment`}
+        {t`Exercise, graded in an assignment`}
       </Checkbox>
       {isChallenge && (
         <p className="pl-6 text-small">{t`Students see the text and the goals, but not the buttons. Show me runs those.`}</p>

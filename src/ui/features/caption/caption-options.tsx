@@ -25,13 +25,13 @@ export default function CaptionOptions() {
             onChange={({ target }) => setStepByStep(target.checked)}
             className="accent-accent"
           />
-          {t`Pause at each step of a story`}
+          {t`Pause at each step`}
         </label>
       )}
       {event ? (
         <RuleLine event={event} />
       ) : (
-        <p className="mt-3 text-small text-t2">{t`During a story, the rule behind each step appears here with its source.`}</p>
+        <p className="mt-3 text-small text-t2">{t`While the caption explains a change, the rule behind each step appears here with its source.`}</p>
       )}
     </div>
   );

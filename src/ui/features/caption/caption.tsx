@@ -97,7 +97,7 @@ function StepByStepToggle(): ReactNode {
       icon={Footprints}
       data-control="story"
       aria-pressed={stepByStep}
-      tooltip={t`Pause at each step of a story until you press Next`}
+      tooltip={t`Pause at each step until you press Next`}
       className="compact:hidden @max-[720px]:hidden"
       onClick={() => setStepByStep(!stepByStep)}
     >

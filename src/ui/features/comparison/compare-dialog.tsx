@@ -39,7 +39,7 @@ export default function CompareDialog() {
         />
       )}
       <Choices
-        title={t`Presets (these start two new clusters)`}
+        title={t`Scenarios (these start two new clusters)`}
         choices={comparisons.map((one: Comparison) => ({
           key: one.id,
           name: one.title,

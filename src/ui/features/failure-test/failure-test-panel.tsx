@@ -148,7 +148,7 @@ function Standing({ result: { report, branch, isOutdated, watched } }: { result:
     ? t`This branch repeats "${title}".`
     : shownBranch !== branch
       ? t`This report is of another branch, at ${time}.`
-      : isOutdated && t`This report is of an earlier moment, ${time}. Services or nodes have changed since.`;
+      : isOutdated && t`This report is of an earlier time, ${time}. Services or nodes have changed since.`;
   return (
     text && (
       <Notice text={text}>

@@ -41,7 +41,7 @@ export function AddServiceForm({ snapshot }: { snapshot: Snapshot }): JSX.Elemen
       run={(command) => addService(command, draft.port !== '')}
     >
       <Presets
-        label={t`Presets`}
+        label={t`Start from`}
         value={callsCache ? PLAIN_API : draft.image}
         options={presets.map((preset) => [preset.draft.image, preset.label])}
         onChange={choosePreset}
@@ -91,7 +91,7 @@ export function AddServiceForm({ snapshot }: { snapshot: Snapshot }): JSX.Elemen
         </Checkbox>
       )}
       {callsCache && !isReached && (
-        <p className="text-small text-t2">{t`The API answers 503 until ${cache}, the Cache preset, is on the same overlay network.`}</p>
+        <p className="text-small text-t2">{t`The API answers 503 until ${cache} (Add > Service > Cache) is on the same overlay network.`}</p>
       )}
     </CommandForm>
   );

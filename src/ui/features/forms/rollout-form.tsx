@@ -36,7 +36,7 @@ export function RolloutForm({ snapshot, service }: { snapshot: Snapshot; service
       aside={canRollBack && <Button onClick={rollBack}>{t`Roll back the last update`}</Button>}
     >
       <Presets
-        label={t`Presets`}
+        label={t`Start from`}
         value={image}
         options={[
           [good, t`A good version`],

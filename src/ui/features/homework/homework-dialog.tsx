@@ -96,7 +96,7 @@ function Summary(props: { homework: Homework; standing: Standing; isRenaming: bo
           ? isRecorded
             ? t`Your score goes to the learning platform. You do not need to hand in a file.`
             : t`This visit is not recorded, so the platform gets no score.`
-          : t`Hand in downloads a file for your teacher, also if you have not finished. It contains your name, the date, your score and answers, the help that you used, and a recording of each challenge with your commands and the files on its hosts.`}
+          : t`Hand in downloads a file for your teacher, also if you have not finished. It contains your name, the date, your score and answers, the help that you used, and a recording of each exercise with your commands and the files on its hosts.`}
       </p>
     </div>
   );
@@ -107,7 +107,7 @@ function Receipt({ file, failure }: HandedIn): JSX.Element {
     <p className="rounded-control bg-accent-soft px-2.5 py-1.5">
       <b>{t`Send the file ${file} from your downloads to your teacher.`}</b>{' '}
       {t`Swarmscope sends nothing itself. If you work on, hand in again.`}{' '}
-      {failure !== null && t`Unsolved challenges could not be checked first: ${failure}`}
+      {failure !== null && t`Unsolved exercises could not be checked first: ${failure}`}
     </p>
   );
 }

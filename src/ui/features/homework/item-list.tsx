@@ -61,7 +61,7 @@ function Item({ homework, item, isNext }: { homework: Homework; item: ItemStandi
 }
 
 const kindText = (lesson: Lesson): string =>
-  isIncident(lesson) ? t`Incident` : lesson.pass === undefined ? t`Lesson` : t`Test`;
+  isIncident(lesson) ? t`Exercise` : lesson.pass === undefined ? t`Lesson` : t`Test`;
 
 function stateText(state: ItemStanding['state']): string {
   if (state === 'changed') return t`Changed since you took it, so it begins anew`;

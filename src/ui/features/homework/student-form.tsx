@@ -95,7 +95,7 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
         )}
       </div>
       {name === '' && (
-        <p className="text-small text-t2">{t`Enter your name as your teacher knows it. It is needed first, because the clusters of your challenges are made from it.`}</p>
+        <p className="text-small text-t2">{t`Enter your name as your teacher knows it. It is needed first, because the clusters of your exercises are made from it.`}</p>
       )}
       {draft?.length === MAX_NAME && (
         <p role="alert" className="text-small text-danger">{t`A name ends after ${MAX_NAME} characters.`}</p>

@@ -12,7 +12,7 @@ export function FindingList({ own, findings }: Record<'own' | 'findings', readon
   if (own.length === 0) return null;
   const causes = own.map((finding) => causeOf(finding, findings));
   return (
-    <ul aria-label={t`Findings`} className="mb-3 divide-y divide-line rounded-card border border-line bg-stage">
+    <ul aria-label={t`Its problems`} className="mb-3 divide-y divide-line rounded-card border border-line bg-stage">
       {own.map((finding, index) => {
         const cause = causes[index];
         const isNamedHere = cause && !own.includes(cause) && causes.indexOf(cause) === index;

@@ -58,9 +58,9 @@ export function AssignedRules(): JSX.Element | null {
   const rules = [
     lesson?.steps[stepIndex]?.predict &&
       (isUnscored ? t`This prediction earns no points.` : t`Your first answer counts.`),
-    isOpen && !isRepair && t`A graded challenge starts from a prepared cluster.`,
+    isOpen && !isRepair && t`A graded exercise starts from a prepared cluster.`,
     isDiagnosis && t`The right cause at your first try is worth ${forCause} point.`,
-    earned && !isOpen && t`This challenge has earned ${earned} of ${worth} points.`,
+    earned && !isOpen && t`This exercise has earned ${earned} of ${worth} points.`,
     isOpen && (isRepair || isDiagnosis ? t`The repair is worth ${worth} points.` : t`It is worth ${worth} points.`),
     isOpen && lesson?.steps[stepIndex]?.clues?.length && t`Each Hint costs ${cost}.`,
     isOpen && t`Show me costs all points.`,

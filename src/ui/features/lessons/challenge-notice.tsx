@@ -27,7 +27,7 @@ export function ChallengeNotice({ className }: { className: string }): JSX.Eleme
             icon={RotateCcw}
             {...singlePress}
             onClick={() => void beginStepAgain()}
-          >{t`Restart the challenge`}</Button>
+          >{t`Restart the exercise`}</Button>
         </div>
       )}
     </div>
@@ -38,11 +38,11 @@ function Reason({ notice }: { notice: Exclude<Notice, { is: 'checking' }> }): JS
   const goals = useLesson((state) => stepOf(state)?.goals);
   if (notice.is === 'unrecorded')
     return (
-      <p>{t`This does not count: you went back to a time before the challenge began, or the run is too long to be recorded.`}</p>
+      <p>{t`This does not count: you went back to a time before the exercise began, or the run is too long to be recorded.`}</p>
     );
   if (notice.is === 'failed') {
     const { why } = notice;
-    return <p>{t`This challenge could not be prepared or checked: ${why}`}</p>;
+    return <p>{t`This exercise could not be prepared or checked: ${why}`}</p>;
   }
   return (
     <>

@@ -11,5 +11,5 @@ export function endTitle(lesson: Lesson, { work, assigned, skipped }: LessonStat
   if (skipped.length > 0) return t`End of the lesson`;
   if (lesson.pass !== undefined && assigned) return t`Test finished`;
   if (lesson.pass !== undefined) return scoreOf(lesson, work).isPassed ? t`Test passed` : t`Test not passed`;
-  return isIncident(lesson) ? t`Incident resolved` : t`Lesson complete`;
+  return isIncident(lesson) ? t`Problem fixed` : t`Lesson complete`;
 }

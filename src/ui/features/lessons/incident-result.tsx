@@ -33,7 +33,7 @@ export function IncidentResult(): JSX.Element | null {
       {!isAssigned && (
         <p className="flex flex-wrap items-center gap-2">
           <Button icon={Link} onClick={() => void copyText(urlWithLesson(id, location.href)).then(setCopied)}>
-            {t`Copy the link to this incident`}
+            {t`Copy the link to this exercise`}
           </Button>
           <span role="status" className="text-small text-t2">
             {copied}

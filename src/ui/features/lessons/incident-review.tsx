@@ -20,7 +20,8 @@ export function IncidentReview(): JSX.Element | null {
   const lesson = useLesson((state) => state.lesson);
   const { before, fix, result } = useIncident();
   if (!lesson || !isIncident(lesson)) return null;
-  if (!before) return <p>{t`This session has no record of how the incident began, so its fix cannot be reviewed.`}</p>;
+  if (!before)
+    return <p>{t`This saved cluster has no record of how the problem began, so its fix cannot be reviewed.`}</p>;
   if (result?.wasRewound)
     return (
       <p>{t`You went back to a time before the report. A real swarm cannot do that, so there is no fix to review.`}</p>

@@ -65,7 +65,7 @@ function CourseEnd({ lesson }: { lesson: Lesson }): JSX.Element {
       {!isIncident(lesson) && <ReviewScope lessonId={lesson.id} />}
       <div className="flex flex-wrap gap-2">
         {isIncident(lesson) && (
-          <Button variant="primary" onClick={() => void beginIncident()}>{t`Another incident`}</Button>
+          <Button variant="primary" onClick={() => void beginIncident()}>{t`Another exercise`}</Button>
         )}
         {isTest && (
           <Button variant={isPassed ? 'default' : 'primary'} onClick={() => openLesson(lesson.id)}>{t`Retry`}</Button>

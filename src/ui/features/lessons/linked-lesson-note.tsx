@@ -19,7 +19,7 @@ export function LinkedLessonNote(): JSX.Element | null {
       {isFirst && <p>{t`This lesson comes from ${origin}. Swarmscope has not checked it.`}</p>}
       <p className="flex flex-wrap items-center gap-x-2">
         {t`Do you have to hand it in?`}
-        <Button size="small" onClick={() => showHomework(homework.assignment.id)}>{t`Start as homework`}</Button>
+        <Button size="small" onClick={() => showHomework(homework.assignment.id)}>{t`Start as an assignment`}</Button>
       </p>
     </div>
   );

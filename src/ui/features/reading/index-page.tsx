@@ -29,7 +29,7 @@ export function IndexPage({ title, about, paths, summary }: Props): JSX.Element 
           </ol>
         </section>
       ))}
-      <p className="note">{t`The tests, puzzles, incidents and the final project are in the simulator, under Learn.`}</p>
+      <p className="note">{t`The tests, the exercises and the final project are in the simulator, under Learn.`}</p>
     </main>
   );
 }

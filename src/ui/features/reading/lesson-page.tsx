@@ -40,7 +40,7 @@ export function LessonPage({ lesson, recording, path, previous, next }: Props): 
               className="step"
               data-kind={step.kind}
               data-scene={JSON.stringify(scene)}
-              data-caption={recorded ? undefined : t`Before the challenge`}
+              data-caption={recorded ? undefined : t`Before the exercise`}
             >
               <h2 id={step.kind === 'recap' ? 'recap' : undefined} data-number={step.number}>
                 <a href={`#step-${step.number}`}>{step.title}</a>

@@ -35,7 +35,7 @@ export function readingPages(sources: ReadingSources): Map<string, () => Promise
   const pages = new Map<string, () => Promise<string>>();
   const index = {
     title: t`Docker Swarm, step by step`,
-    about: t`Read each lesson beside a live picture of its cluster. Start with Essentials: the other tracks build on it.`,
+    about: t`Read each lesson beside a live picture of its cluster. Start with Essentials: the other lessons build on it.`,
   };
   const summary = { title: t`Docker Swarm on two pages`, about: t`A summary of Essentials, to print and revise from` };
   pages.set('index.html', async () => {

@@ -13,9 +13,9 @@ import { send } from '../../state/worker-client.ts';
 
 const titles: Readonly<Record<OpeningWorld['from'], string>> = {
   start: t`Creating the swarm`,
-  session: t`Replaying the session`,
+  session: t`Replaying the history`,
   kept: t`Restoring your cluster`,
-  recording: t`Replaying a challenge`,
+  recording: t`Replaying an exercise`,
 };
 
 export function OpeningProgress(): JSX.Element | null {

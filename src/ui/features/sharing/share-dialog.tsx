@@ -29,11 +29,11 @@ export default function ShareDialog() {
 /** The session and its exports contain the commands that caused the fault, so an unsolved incident is shared by its id. */
 function IncidentDialog({ id }: { id: string }) {
   return (
-    <Dialog title={t`Share this incident`} onClose={closeDialog} width="w-[620px]">
+    <Dialog title={t`Share this exercise`} onClose={closeDialog} width="w-[620px]">
       <p className="mb-3 text-t2">
-        {t`Anyone who opens this link gets the same incident from its start. Once you have named the cause, you can share the session itself.`}
+        {t`Anyone who opens this link gets the same exercise from its start. Once you have named the cause, you can share the cluster itself.`}
       </p>
-      <LinkLine address={urlWithLesson(id, location.href)} label={t`Link to this incident`}>
+      <LinkLine address={urlWithLesson(id, location.href)} label={t`Link to this exercise`}>
         <FoldedQrCode address={urlWithLesson(id, location.href)} />
       </LinkLine>
     </Dialog>
@@ -63,11 +63,7 @@ function MomentDialog() {
   // The dialog waits for the link, which would otherwise push the buttons away under the pointer.
   if (!failure && shared === null) return null;
   return (
-    <Dialog
-      title={failure ? t`The session could not be opened` : t`Share this moment`}
-      onClose={close}
-      width="w-[620px]"
-    >
+    <Dialog title={failure ? t`The cluster could not be opened` : t`Share`} onClose={close} width="w-[620px]">
       <Alert message={failure} className="mb-4 border-l-2 border-danger pl-3 font-semibold" />
       {failure && (
         <p className="text-t2">
@@ -95,7 +91,7 @@ function Moment({ shared }: { shared: Shared }) {
       <p className="mb-3 text-t2">
         <Trans>
           Anyone who opens this sees the cluster at <b className="font-mono text-t1">{time}</b>, and can rewind or
-          continue from there. The link contains the whole session with its branches and the files in its terminals;
+          continue from there. The link contains the whole history with its branches and the files in its terminals;
           nothing is uploaded.
         </Trans>
       </p>
@@ -104,7 +100,7 @@ function Moment({ shared }: { shared: Shared }) {
           {t`The link would have about ${thousands},000 characters, which is too long for chat or email. Share the file instead.`}
         </p>
       ) : (
-        <LinkLine address={address} label={t`Link to this moment`}>
+        <LinkLine address={address} label={t`Link to this cluster`}>
           <FoldedQrCode address={address} />
         </LinkLine>
       )}

@@ -108,7 +108,7 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
         </p>
         <div className="flex flex-wrap items-center gap-2">
           <FileButton takes="folder" icon={FolderOpen} onChoose={openSetup}>{t`Choose a folder`}</FileButton>
-          <Menu sections={[{ items: examples }]}>{t`Use an example`}</Menu>
+          <Menu sections={[{ items: examples }]}>{t`Use a scenario's files`}</Menu>
           <span role="status" className="wrap-anywhere">
             {folder && (
               <>

@@ -33,7 +33,7 @@ export function Transport(): JSX.Element {
       <Button
         {...shared}
         icon={ChevronLeft}
-        aria-label={t`Previous moment`}
+        aria-label={t`Step back`}
         {...(hasKeys && { shortcut: 'PageUp' })}
         onClick={() => void stepBeat('previous')}
       />
@@ -41,7 +41,7 @@ export function Transport(): JSX.Element {
       <Button
         {...shared}
         icon={ChevronRight}
-        aria-label={t`Next moment`}
+        aria-label={t`Step forward`}
         {...(hasKeys && { shortcut: 'PageDown' })}
         onClick={() => void stepBeat('next')}
       />

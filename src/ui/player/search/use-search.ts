@@ -40,7 +40,7 @@ export function useSearch(query: string): Answers {
     if (!search) return { search, hits: [], lessons: [], notice: hasFailed ? failure : t`Loading…` };
     const scope = isGraded ? SCOPES.graded : { ...SCOPES.course, ...(!hasManual() && { manual: 0 }) };
     const notice = isGraded
-      ? t`The glossary, the lessons and the manual are not searched during a test, an incident or homework.`
+      ? t`The glossary, the lessons and the manual are not searched during a test, troubleshooting or an assignment.`
       : '';
     const hits = search.find(wanted, scope);
     const lessons = isGraded || !hasCapability('scenarios') ? [] : search.lessonsOn(wanted, hits);

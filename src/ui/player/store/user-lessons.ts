@@ -148,7 +148,7 @@ export function draftProblem(lesson: Lesson): string | null {
   if (lesson.source !== undefined) return lesson.steps.length === 0 ? lesson.about : null;
   if (tidied(lesson).steps.length === 0) return t`The lesson is still empty.`;
   const number = lesson.steps.findIndex(({ kind, goals }) => kind === 'challenge' && !goals?.length) + 1;
-  if (number > 0) return t`Step ${number} is a challenge, so it needs a goal.`;
+  if (number > 0) return t`Step ${number} is an exercise, so it needs a goal.`;
   const button = unreadableButton(lesson.steps.flatMap(({ text }) => text));
   return button && t`${button} is not a valid button. Write [node1: docker node ls], [!power-off node1] or [wait 30].`;
 }

@@ -37,7 +37,7 @@ export function NoServices({ isFiltered }: { isFiltered: boolean }): JSX.Element
           </code>
           {hasScenarios && (
             <Button className="mt-2" onClick={() => openDialog('starts')}>
-              {t`Choose an example scenario`}
+              {t`Choose a scenario`}
             </Button>
           )}
         </>

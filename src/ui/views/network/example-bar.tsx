@@ -28,7 +28,7 @@ export function ExampleBar(): JSX.Element | null {
   };
   return (
     <section
-      aria-label={t`Example`}
+      aria-label={t`Try it`}
       className="mx-4 mb-1 flex flex-none items-center gap-x-3 rounded-control bg-accent-soft py-0.5 pr-1 pl-3 text-small"
     >
       <p aria-live="polite" className="flex min-w-0 flex-1 flex-wrap items-baseline gap-x-3">
@@ -46,7 +46,7 @@ export function ExampleBar(): JSX.Element | null {
         variant="quiet"
         size="small"
         icon={X}
-        aria-label={t`Close the example`}
+        aria-label={t`Close these steps`}
         onClick={() => useExample.setState({ example: null })}
       />
     </section>

@@ -77,13 +77,11 @@ export function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Eleme
       label: example.title,
       onAction: () => useExample.setState({ example, step: 0 }),
     }));
-    return [
-      { items: items.length > 0 ? items : [{ label: t`The examples need a swarm with a leader`, disabled: true }] },
-    ];
+    return [{ items: items.length > 0 ? items : [{ label: t`This needs a swarm with a leader`, disabled: true }] }];
   };
   return (
-    <Menu icon={FlaskConical} aria-label={t`Examples`} sections={sections}>
-      {isIconOnly ? undefined : t`Examples`}
+    <Menu icon={FlaskConical} aria-label={t`Try…`} sections={sections}>
+      {isIconOnly ? undefined : t`Try…`}
     </Menu>
   );
 }

@@ -25,8 +25,8 @@ export function RaftBar({ count }: { count: number }): JSX.Element | null {
       {isFree && <ClusterMenu count={count} isHeld={isHeld} />}
       {isFree && isHeld && <ExperimentMenu />}
       {isFree && (
-        <Button variant="quiet" icon={Puzzle} aria-label={t`Puzzles`} onClick={() => openDialog('puzzles')}>
-          <span className="phone:hidden">{t`Puzzles`}</span>
+        <Button variant="quiet" icon={Puzzle} aria-label={t`Exercises`} onClick={() => openDialog('puzzles')}>
+          <span className="phone:hidden">{t`Exercises`}</span>
         </Button>
       )}
       <Button

@@ -71,7 +71,7 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
       <div className="flex items-center justify-between gap-2">
         <p role="status" className="font-semibold">
           {items.length === 0
-            ? t`Add a lesson, a test or an incident.`
+            ? t`Add a lesson, a test or an exercise.`
             : plural(total, { one: '# point in total', other: '# points in total' })}
         </p>
         <Button
@@ -149,7 +149,7 @@ function ItemRow(props: { items: Items; index: number; points: number; onEdit: (
 function describe(facts: ItemFacts, points: number): string {
   if (!facts.lesson) return facts.failure;
   const { lesson } = facts;
-  if (points === 0) return t`No points: it has no scored question and no challenge.`;
+  if (points === 0) return t`No points: it has no scored question and no exercise.`;
   const worth = plural(points, { one: '# point', other: '# points' });
   return isIncident(lesson) ? `${worth}. ${levelNames[lesson.level - 1]}: ${lesson.about.replaceAll('`', '')}` : worth;
 }

@@ -98,6 +98,6 @@ function itemWarning(before: AssignmentItem | undefined, after: AssignmentItem):
   if (!isSameLayout(layoutOf(lesson), layoutOf(earlier)))
     return t`“${title}” now has other right answers. Results are graded by the new ones, and students who open the new version begin it anew.`;
   return gradedSteps(lesson).length > 0
-    ? t`Challenges are replayed against the new version of “${title}”. If its cluster or goals changed, earlier work may fail.`
+    ? t`Exercises are replayed against the new version of “${title}”. If its cluster or goals changed, earlier work may fail.`
     : null;
 }

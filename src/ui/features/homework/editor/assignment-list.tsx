@@ -25,7 +25,7 @@ export function AssignmentList({
   return (
     <section aria-labelledby="own-assignments">
       <h3 id="own-assignments" className="mb-1 font-[650]">{t`Assignments`}</h3>
-      <p className="mb-2 text-t2">{t`Hand out lessons, tests and incidents as one link. Each student hands in one file.`}</p>
+      <p className="mb-2 text-t2">{t`Hand out lessons, tests and exercises as one link. Each student hands in one file.`}</p>
       <ul className="mb-3 border-t border-line empty:hidden">
         {assignments.map((assignment) => {
           const { id, title, items } = assignment;

@@ -36,7 +36,7 @@ export function AssignmentShare({
               ]
             : []),
           ...(pointsFor(item, assignment) === 0
-            ? [t`“${title}” earns no points: it has no scored question and no challenge.`]
+            ? [t`“${title}” earns no points: it has no scored question and no exercise.`]
             : []),
         ];
       }),

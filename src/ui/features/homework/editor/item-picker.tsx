@@ -25,7 +25,7 @@ export function ItemPicker({ items, onAdd }: Props): JSX.Element {
   if (items.length >= MAX_ITEMS) return <p className="text-t2">{t`An assignment has at most ${MAX_ITEMS} items.`}</p>;
   const isAdded = (id: string): boolean => items.some((item) => item.id === id);
   const add = (item: AssignmentItem | undefined): void => {
-    if (!item) setFailure(t`There is no such incident. An id looks like incident-18-easy.`);
+    if (!item) setFailure(t`There is no such exercise. An id looks like incident-18-easy.`);
     else if (isAdded(item.id)) setFailure(t`The assignment has this already.`);
     else {
       setFailure('');
@@ -74,13 +74,13 @@ export function ItemPicker({ items, onAdd }: Props): JSX.Element {
       </div>
       <form onSubmit={adding(() => incidentItem(typed))} className="flex gap-2">
         <input
-          aria-label={t`Id of an incident`}
-          placeholder={t`Id of an incident, such as incident-18-easy`}
+          aria-label={t`Id of an exercise`}
+          placeholder={t`Id of an exercise, such as incident-18-easy`}
           value={typed}
           onChange={({ target }) => setTyped(target.value)}
           className={`${lineField} flex-1`}
         />
-        <Button type="submit" disabled={typed.trim() === ''}>{t`Add the incident`}</Button>
+        <Button type="submit" disabled={typed.trim() === ''}>{t`Add the exercise`}</Button>
       </form>
       <Failure message={failure} />
     </div>

@@ -158,7 +158,7 @@ function Status({ roster, rejected }: { roster: Roster; rejected: number }): JSX
         )}
       </div>
       {done > 0 && (
-        <p>{t`Challenges are replayed. Answers are as each file states them, and nothing proves who did the work.`}</p>
+        <p>{t`Exercises are replayed. Answers are as each file states them, and nothing proves who did the work.`}</p>
       )}
     </div>
   );
@@ -208,7 +208,7 @@ function Limits(): JSX.Element {
   return (
     <section aria-label={title} className="grid grid-cols-1 gap-2 rounded-card border border-line px-[18px] py-3.5">
       <h3 className="text-heading font-[650]">{title}</h3>
-      <p>{t`Each recording is played against your copy of the assignment. A challenge earns points only if its goals are met there, whatever the file claims.`}</p>
+      <p>{t`Each recording is played against your copy of the assignment. An exercise earns points only if its goals are met there, whatever the file claims.`}</p>
       <p>{t`It cannot prove who typed, or whether answers were looked up. Answers to questions, the use of Show me, the name and the date are as the file states them.`}</p>
       <p className="text-t2">{t`The results are not stored. Download the CSV before you close this tab.`}</p>
       {copy && (

@@ -92,7 +92,7 @@ function ChallengeDetails({ run }: { run: Run }): JSX.Element {
   const { step, state, points, replay } = run.grade;
   const outcome = [stateText(state), helpText(run.grade), pointsText({ points, total: POINTS.challenge })];
   return (
-    <Marked isGood={state === 'passed'} label={state === 'passed' ? t`Challenge passed` : t`No point`}>
+    <Marked isGood={state === 'passed'} label={state === 'passed' ? t`Exercise passed` : t`No point`}>
       <div className="mb-1 flex flex-wrap items-center gap-x-3">
         <p>
           <b>{run.lesson.steps[step]!.title}</b> · {outcome.filter(Boolean).join(' · ')}

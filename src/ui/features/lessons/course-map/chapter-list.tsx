@@ -40,7 +40,7 @@ export function IncidentList({ progress: { done, points } }: { progress: Progres
     level > 0 ? beginIncident(level) : beginIncident(undefined, incidentOfDay(Date.now()));
   return (
     <List title={t`Troubleshooting exercises`} note={note}>
-      {[t`Incident of the day`, ...levelNames].map((name, level) => (
+      {[t`Exercise of the day`, ...levelNames].map((name, level) => (
         <li key={name}>
           <button type="button" onClick={() => void begin(level)} className={ROW}>
             <Wrench size={16} aria-hidden="true" className="mt-0.5 flex-none text-t3" />

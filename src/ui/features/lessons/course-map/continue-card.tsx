@@ -30,7 +30,7 @@ export function ContinueCard({ progress }: { progress: Progress }) {
             onClick={running ? returnToLesson : () => continueLesson(next.id)}
             className="phone:order-1 phone:w-full"
           >
-            {isNew && !running ? t`Start the course` : t`Continue`}
+            {isNew && !running ? t`Start the first lesson` : t`Continue`}
           </Button>
           <p id={titleId} className="min-w-0 flex-1 basis-64">
             <span className="block text-large font-[650]">{next.title}</span>{' '}

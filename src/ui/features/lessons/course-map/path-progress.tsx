@@ -29,7 +29,8 @@ export function PathProgress({
 }
 
 export function completionText(path: CoursePath, progress: Progress): string {
-  if (!lessonToContinue(requiredLessons, progress)) return t`You have completed the course. Try an incident next.`;
-  if (path !== essentials) return t`You have completed this track.`;
+  if (!lessonToContinue(requiredLessons, progress))
+    return t`You have completed all lessons. Try a troubleshooting exercise next.`;
+  if (path !== essentials) return t`You have completed these lessons.`;
   return t`You have completed Essentials. You can now build a swarm and run applications on it. The rest is optional.`;
 }

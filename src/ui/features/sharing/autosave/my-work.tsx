@@ -29,7 +29,7 @@ export function WorkList(): JSX.Element {
   if (!all) return <p className="text-t2">{t`Loading`}</p>;
   if (all.length === 0)
     return (
-      <p className="text-t2">{t`Nothing yet. The clusters, lessons, lab sheets and homework that you work on are saved here.`}</p>
+      <p className="text-t2">{t`Nothing yet. The clusters, lessons, lab sheets and assignments that you work on are saved here.`}</p>
     );
   const shown = showsAll ? all : all.slice(0, SHOWN_AT_FIRST);
   const open = async (id: string): Promise<void> => {

@@ -79,7 +79,7 @@ function AutosaveCard(): JSX.Element | null {
   // An activity that continues speaks for itself, and the notice's buttons would end it.
   if (!notice || !text || (isRestored && (isGuided || isInDoubt))) return null;
   return (
-    <aside aria-label={t`Autosave`} className={`${noticeCard} flex-wrap items-center`}>
+    <aside aria-label={t`Saved work`} className={`${noticeCard} flex-wrap items-center`}>
       <p role="status" className="max-w-[64ch]">
         {text}
       </p>
@@ -111,7 +111,7 @@ function noticeText(notice: AutosaveNotice, isChosen: boolean): string | null {
         : t`Your last cluster cannot be opened, but it has not been deleted. ${reason}`;
     }
     case 'history full':
-      return t`This cluster's history is full, so it can no longer be shared, undone or saved. A reload goes back to this moment. Your files are still saved.`;
+      return t`This cluster's history is full, so it can no longer be shared, undone or saved. A reload goes back to this time. Your files are still saved.`;
     case 'beside newer':
       return t`A newer version of Swarmscope has saved clusters in this browser. This version leaves them alone and saves its own separately.`;
     case 'new version':

@@ -85,7 +85,7 @@ export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element 
 function kindText({ kind }: Activity, { view }: AutosaveSummary): string {
   const number = (view.step ?? 0) + 1;
   if (kind === 'lesson') return view.isFinished ? t`Lesson, finished` : t`Lesson, step ${number}`;
-  if (kind === 'homework') return view.isFinished ? t`Homework, finished` : t`Homework, step ${number}`;
+  if (kind === 'homework') return view.isFinished ? t`Assignment, finished` : t`Assignment, step ${number}`;
   return kind === 'sheet' ? t`Lab sheet` : kind === 'comparison' ? t`Comparison` : t`Cluster`;
 }
 

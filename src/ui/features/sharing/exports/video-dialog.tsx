@@ -17,7 +17,7 @@ export default function VideoDialog({ name, onClose }: { name: string; onClose: 
   return (
     <Dialog title={t`Save a video`} width="w-[460px]" onClose={cancel ?? onClose}>
       <p className="mb-3 text-t2">
-        {t`The video replays what has already happened, in the current view. Afterwards you are back at this moment.`}
+        {t`The video replays what has already happened, in the current view. Afterwards you are back at this time.`}
       </p>
       {!cancel && follows && (
         <Button autoFocus onClick={() => start((job) => exportRequestVideo(name, job))}>{t`This request`}</Button>
@@ -25,7 +25,7 @@ export default function VideoDialog({ name, onClose }: { name: string; onClose: 
       {!cancel && !follows && (
         <p className="flex flex-wrap gap-2">
           {hasStory && (
-            <Button onClick={() => start((job) => exportVideo('story', name, job))}>{t`Latest story`}</Button>
+            <Button onClick={() => start((job) => exportVideo('story', name, job))}>{t`Latest action`}</Button>
           )}
           <Button autoFocus onClick={() => start((job) => exportVideo('recent', name, job))}>
             {t`Last 30 seconds`}

@@ -13,7 +13,7 @@ export default function GlossaryDialog() {
   if (isGraded)
     return (
       <Dialog title={t`Glossary`} onClose={() => closeDialog()}>
-        <p>{t`The glossary is not available during a test, an incident or homework.`}</p>
+        <p>{t`The glossary is not available during a test, troubleshooting or an assignment.`}</p>
       </Dialog>
     );
   const entries = Object.values(glossary).sort((a, b) => a.name.localeCompare(b.name));
