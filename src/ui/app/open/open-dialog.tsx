@@ -19,10 +19,6 @@ import { backToOpen, cancelImport, importLinkedStack, useImport } from '../new-c
 import { type Answer, run, useOpen } from '../new-cluster/open-state.ts';
 import { openFiles, openTyped } from './open-input.ts';
 
-const COMMANDS = `docker node inspect $(docker node ls -q)
-docker service inspect $(docker service ls -q)
-docker network inspect $(docker network ls -qf driver=overlay)`;
-
 export default function OpenDialog(): JSX.Element {
   const canReplace = useCapability('scenarios');
   const failure = useDialog((state) => state.failure);
@@ -94,12 +90,6 @@ function Inputs({ failure }: { failure: string }): JSX.Element {
       <p role="status" className="mt-2 font-semibold">
         {activity || outcome}
       </p>
-      <div className="mt-2 flex flex-wrap gap-x-3 text-caption text-t2">
-        {t`To copy a real swarm, paste the output of:`}
-        <pre translate="no" className="font-mono whitespace-pre-wrap select-all">
-          {COMMANDS}
-        </pre>
-      </div>
       {isAutosaved() && (
         <section aria-labelledby="my-work" className="mt-4">
           <h3 id="my-work" className="mb-1 font-[650]">{t`My work`}</h3>

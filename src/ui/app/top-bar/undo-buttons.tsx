@@ -29,7 +29,7 @@ export default function UndoButtons({ isPhone }: { isPhone: boolean }): JSX.Elem
         onClick={() => void reverse('undo')}
         className={`min-w-8 shrink! px-2! text-small! ${IDLE}`}
       >
-        {isPhone ? undefined : <span className="truncate @max-[130px]:hidden">{undoText(true)}</span>}
+        {isPhone ? undefined : <span className="truncate @max-[110px]:hidden">{undoText(true)}</span>}
       </Button>
       {!isPhone && (
         <Button
