@@ -161,7 +161,7 @@ test('a replaced cluster is in sight in the list, and is not called the last one
   const replaced = page.getByRole('region', { name: 'My work' }).getByRole('button', { name: /^1 manager, 2 workers/ });
   await expect(replaced).toBeInViewport();
   await replaced.click();
-  await expect(page.getByRole('complementary', { name: 'Saved work' })).toContainText('Restored an autosaved cluster');
+  await expect(page.getByRole('complementary', { name: 'Saved work' })).toContainText('Restored from My work');
 });
 
 test('a URL that names a scenario wins, except on a reload @long', async ({ swarm }) => {

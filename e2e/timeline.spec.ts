@@ -74,3 +74,26 @@ test('dragging the playhead shows the past, and dragging it to the end returns t
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(newest);
   await expect(page.getByRole('button', { name: 'Back to now' })).toBeHidden();
 });
+
+test('a bookmark outlasts Undo and a reload, and Redo makes it reachable again @long', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  await page.getByRole('button', { name: 'Kill node4' }).click();
+  await swarm.advance(8);
+  await swarm.openHistory();
+  await page.getByRole('button', { name: 'Add a bookmark' }).click();
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  const goTo = page.getByRole('list', { name: 'Bookmarks' }).getByRole('button').first();
+  await expect(goTo).toBeDisabled();
+  await page.reload();
+  await page.getByRole('button', { name: /^Redo:/ }).click();
+  await swarm.openHistory();
+  await expect(goTo).toBeEnabled();
+  await expect(page.getByRole('complementary', { name: 'Saved work' })).toBeHidden({ timeout: 5000 });
+});
+
+test('the setup of a lesson is not listed as actions @long', async ({ swarm }) => {
+  await swarm.open('./?lesson=rolling-update');
+  await expect(swarm.page.getByRole('button', { name: 'Next', exact: true })).toBeEnabled();
+  await expect(swarm.page.locator('[data-chapter=action]')).toHaveCount(0);
+});

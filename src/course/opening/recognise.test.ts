@@ -46,6 +46,7 @@ test.each([
   ['{"at":0,"swarmscope":2}', ['cluster']],
   ['{"version":2,"width":80}\n[0,"o","{\\"swarmscope\\":2}"]', ['cast']],
   ['https://school.example/swarm/?start=1+2', ['link']],
+  ['Look at this: https://school.example/swarm/#s=abc and tell me', ['link']],
   ['https://school.example/get.php?lesson=3', ['address']],
   ['github.com/a/b/blob/main/a.yml ./b.yml', ['address']],
   [`# docker stack deploy -c a.yml a\n${STACK}    command: docker system prune\n`, ['stack']],

@@ -112,7 +112,7 @@ function dataOrSheet(data: Kind, text: string, around: string, name: string): Ki
   return isYamlName(name) && !FENCE.test(around) ? [data] : ['sheet', data];
 }
 
-/** Returns the Swarmscope link that is all of the text, or null. A mail program may have wrapped it. */
+/** Returns the Swarmscope link that is all of the text or stands in a short message, or null. A mail program may have wrapped it. */
 export function linkIn(text: string): string | null {
   const link = cleanPastedText(text)
     .trim()
@@ -120,7 +120,9 @@ export function linkIn(text: string): string | null {
     .split('\n')
     .map((line) => line.trim())
     .join('');
-  return !/\s/.test(link) && (/^[^#]*#[sa]=/.test(link) || PAGE_QUERY.test(link)) ? link : null;
+  if (!/\s/.test(link)) return /^[^#]*#[sa]=/.test(link) || PAGE_QUERY.test(link) ? link : null;
+  const isMessage = !text.trim().includes('\n');
+  return (isMessage && link.split(/\s+/).find((word) => /^https?:[^#]*#[sa]=/.test(word))) || null;
 }
 
 /** No command and no stack file has a fenced code block at the start of a line, except in a here-document or a text value. */

@@ -4,10 +4,15 @@ import type { SavedBookmark } from '../../protocol/autosave.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { SavedRun, SavedSession } from './saved-session.ts';
 
-/** `shown` is the id of the branch that is shown. A bookmark after the end of its saved run is left out. */
-export function withBookmarks(session: SavedSession, marks: readonly SavedBookmark[], shown: number): SavedSession {
+/** `shown` is the id of the branch that is shown. A bookmark after the end of its saved run is left out, unless `keepsUndone`. */
+export function withBookmarks(
+  session: SavedSession,
+  marks: readonly SavedBookmark[],
+  shown: number,
+  { keepsUndone = false } = {},
+): SavedSession {
   const marked = <Run extends SavedRun>(run: Run, id: number): Run => {
-    const own = marks.filter(({ at, branch = shown }) => branch === id && at <= run.at);
+    const own = marks.filter(({ at, branch = shown }) => branch === id && (keepsUndone || at <= run.at));
     return own.length > 0 ? { ...run, marks: own.map(({ at, name }) => ({ at, name })) } : run;
   };
   const branches = session.branches?.map((branch) => marked(branch, branch.id));

@@ -5,7 +5,7 @@ import { getConfig } from '@lingui/conf';
 import { expect, test } from 'vitest';
 
 const SYNONYMS =
-  /\b(scenes?|presets?|stor(y|ies)|chapters?|challenges?|puzzles?|incidents?|homework|tour|timeline|scrubber|autosaves?|findings|(this|your|saved) session|(next|previous) moment)\b/i;
+  /\b(scenes?|presets?|stor(y|ies)|chapters?|challenges?|puzzles?|incidents?|homework|tour|timeline|scrubber|autosave[sd]?|findings|(this|your|saved) session|(next|previous) moment)\b/i;
 
 // Teachers present scenes, errors in a file name its keys, programs read the class results, and the search knows old words.
 const EXEMPT = /presenting|talks|course\/(format|playtest)|roster-table|palette\/keywords/;

@@ -18,8 +18,11 @@ export function actionName(action: UserAction | Replacement, isBrief = false): s
         .replace(/^(echo|printf) .*\| *(?=(sudo +)?docker )/, '');
       if (!isBrief) return line;
       return line
+        .replace(/^((cd|source|set|export) [^;&]*(;|&&) *)+(?=\S)/, '')
+        .replace(/\.[a-z\d]{25}\b/g, '')
         .replace(/^(sudo +)?docker +(service +)?/, '')
         .replace(/ -d(?= )/, '')
+        .replace(/^stack deploy (-\S+ ([^\s-]\S* )?)*(?=\w\S*$)/, 'deploy ')
         .replace(/^node update --availability[ =](?=drain)/, '')
         .replace(/^(create|run) .*?--name[ =](\S+).*/, '$1 $2');
     }

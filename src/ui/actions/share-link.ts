@@ -51,6 +51,8 @@ export function startSharing(): void {
     // A browser does not navigate to the address that it shows, so a cancelled link could not be opened again.
     if (source && 'link' in source) history.replaceState(history.state, '', location.href.replace(/#.*$/s, ''));
     if (marks) importBookmarks(marks);
+    // The branch of a link or file was its author's doing.
+    if (marks && !outcome) useCluster.getState().quietBranch();
     if (outcome) useOpening.setState({ autosaveNotice: outcome });
     if (outcome?.is === 'here') importBookmarks(outcome.view.marks ?? []);
     if (cancelled) return;

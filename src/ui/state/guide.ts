@@ -6,6 +6,8 @@ import { useHasLesson } from './activity/activity.ts';
 interface GuideState {
   /** The learner cannot take back what began before this event: the lesson's own actions and its earlier steps. */
   undoFloor: number;
+  /** The actions before this event have prepared the lesson's cluster. */
+  setupEnd: number;
   /** The time at which the step began. It is null where the caption speaks freely, as outside a lesson. */
   stepBeganAt: number | null;
   /** The YAML that the lesson has shown so far, except for excerpts of its files. */
@@ -20,6 +22,7 @@ interface GuideState {
 
 export const useGuide = create<GuideState>()(() => ({
   undoFloor: 0,
+  setupEnd: 0,
   stepBeganAt: null,
   snippets: [],
   editingLesson: false,

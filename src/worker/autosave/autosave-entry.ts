@@ -158,7 +158,9 @@ export function readPlayhead({ shown, playhead }: AutosaveHead): Position | Pick
 export function restoreEntry({ head: stored, batches }: StoredEntry): { session: SavedSession; head: AutosaveHead } {
   const head = { ...stored, ...workTimesOf(stored), shells: readSavedShells(stored.shells) };
   const marks = head.view?.marks;
-  const session = withBookmarks(sessionOf(head, batches), Array.isArray(marks) ? marks : [], head.branch ?? 1);
+  const session = withBookmarks(sessionOf(head, batches), Array.isArray(marks) ? marks : [], head.branch ?? 1, {
+    keepsUndone: true,
+  });
   return { session: { ...session, files: head.shells.files }, head };
 }
 

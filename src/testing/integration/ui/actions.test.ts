@@ -68,3 +68,22 @@ test('a task that ends by itself has an entry of its own', async () => {
   const viewer = await play(['docker service create -d --name nap alpine sleep 70']);
   expect(entries(viewer).map(({ kind }) => kind)).toEqual(['setup', 'action', 'unprompted']);
 });
+
+test('a step names the earlier action that it continues', async () => {
+  const viewer = await play([]);
+  for (const node of ['node1', 'node4']) {
+    await viewer.call({ call: 'advance', seconds: 6 });
+    await viewer.kill(node);
+  }
+  await viewer.call({ call: 'advance', seconds: 90 });
+  const origins = Object.fromEntries(entries(viewer)[2].chapters.map(({ label, continues }) => [label, continues]));
+  expect(origins).toMatchObject({ 'Node fails': null, Election: 'kill node1' });
+});
+
+test.each([
+  ['docker kill web.1.u1irc9hrqh1rsp6buacmssc8i', 'kill web.1'],
+  ['set -a; source .env; docker stack deploy -c compose.yaml app', 'deploy app'],
+  ['cd shop && docker service scale web=3', 'scale web=3'],
+])('%s is briefly named %s', (command, name) => {
+  expect(entriesOf([{ action: { kind: 'command', command }, at: 1, after: 1 }], [])[1].briefName).toBe(name);
+});

@@ -42,7 +42,7 @@ export function CancelledNotice(): JSX.Element | null {
   return (
     <Notice
       title={t`Opening was cancelled`}
-      text={isSaved ? t`${whichCluster} The autosaved one is still listed under New cluster.` : whichCluster}
+      text={isSaved ? t`${whichCluster} The saved one is still listed under Open.` : whichCluster}
       onDismiss={() => useOpening.setState({ cancelled: null })}
     >
       {source && <Button className="mt-2" onClick={() => openAgain(source)}>{t`Try again`}</Button>}

@@ -1,7 +1,9 @@
 /** The bookmarks of all branches: add one, go to it, rename it or delete it. */
+
 import { t } from '@lingui/core/macro';
 import { Bookmark } from 'lucide-react';
 import { type JSX, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import {
   addBookmark,
   bookmarksOf,
@@ -13,11 +15,21 @@ import {
 import { Button, CloseButton } from '../../components/button.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { reportedEndOf } from './track-axis.ts';
 
 export function BookmarkList(): JSX.Element {
   const sessionNumber = useCluster((state) => state.sessionNumber);
   const current = useCluster((state) => state.branch);
   const list = useBookmarks((state) => bookmarksOf(state, sessionNumber));
+  const isUndone = useCluster(
+    useShallow((state) =>
+      list.map(
+        ({ at, branch }) =>
+          at >
+          (branch === current ? reportedEndOf(state) : (state.branches.find(({ id }) => id === branch)?.end ?? -1)),
+      ),
+    ),
+  );
   const [added, setAdded] = useState(0);
   return (
     <>
@@ -31,7 +43,7 @@ export function BookmarkList(): JSX.Element {
         >{t`Add a bookmark`}</Button>
       </div>
       <ul aria-label={t`Bookmarks`}>
-        {list.map((bookmark) => {
+        {list.map((bookmark, index) => {
           const { id, name, branch } = bookmark;
           const time = timeText(bookmark.at, 1);
           return (
@@ -45,8 +57,12 @@ export function BookmarkList(): JSX.Element {
                 onChange={(event) => renameBookmark(id, event.target.value)}
                 className="h-6 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 phone:h-11"
               />
-              <Button size="small" onClick={() => void goToBookmark(bookmark)}>
-                {branch === current ? t`Go to ${time}` : t`Go to ${time}, branch ${branch}`}
+              <Button size="small" disabled={isUndone[index]} onClick={() => void goToBookmark(bookmark)}>
+                {isUndone[index]
+                  ? t`${time} was undone`
+                  : branch === current
+                    ? t`Go to ${time}`
+                    : t`Go to ${time}, branch ${branch}`}
               </Button>
               <CloseButton
                 size="small"

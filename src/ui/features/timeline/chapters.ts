@@ -142,13 +142,15 @@ function spanning(kind: Chapter['kind'], entries: readonly ActionEntry[]): Chapt
   return { ...emptyChapter(kind, null, from), entries, until, beats: [{ ...START, at: from }] };
 }
 
-/** Returns the entry's name, followed by the steps of one story. */
+/** Returns the entry's name, followed by the steps of one story and of those that earlier actions have begun. */
 function opened(entry: ActionEntry, beats: readonly Beat[], open: EventId | null): Chapter[] {
   const chapters = [spanning('action', [entry])];
   for (const [index, beat] of beats.entries()) {
     const next = beats[index + 1];
     if ((next?.at ?? NEVER) <= entry.from || beat.at >= (entry.until ?? NEVER)) continue;
-    const [at, story] = [Math.max(beat.at, entry.from), beat.story?.trigger === open ? beat.story : null];
+    const trigger = beat.story?.trigger ?? NEVER;
+    const isShown = trigger === open || (trigger < entry.after && beat.at > entry.from);
+    const [at, story] = [Math.max(beat.at, entry.from), isShown ? beat.story : null];
     if (chapters.at(-1)!.story?.step !== story?.step) {
       chapters.at(-1)!.until = at;
       chapters.push({ ...emptyChapter(story ? 'step' : 'gap', story, at), until: entry.until });

@@ -48,7 +48,8 @@ export function drawRequests(ctx: CanvasRenderingContext2D, strip: Strip): void 
     const worst = groups.filter(({ outcome }) => outcome === main.outcome);
     ctx.globalAlpha = worst.some(({ first }) => first.sentAt >= since && first.endedAt <= now) ? 1 : 0.3;
     const versions = groups.filter(({ service, outcome }) => service === updated?.id && outcome !== 'failed');
-    if (updated && versions.length > 0) {
+    // A faint hue would pass for an outdated version.
+    if (updated && versions.length > 0 && ctx.globalAlpha === 1) {
       const hue = serviceIdentity(updated.hueIndex, theme).fill;
       const height = versions.some(({ shortage }) => shortage) ? Math.floor(size.band / 2) : size.band;
       fill(`${hue}66`, left, right, height);

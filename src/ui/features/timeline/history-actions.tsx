@@ -40,9 +40,7 @@ export function HistoryActions(): JSX.Element {
               <div className={`flex items-center gap-1 pr-4 ${index > current ? 'text-t3' : ''}`}>
                 <Fold isOpen={isOpen} onClick={() => unfold(isOpen ? null : key, null)}>
                   <time className="text-caption text-t3">{timeText(entry.from, 0)}</time>
-                  <span className={`py-1 font-semibold ${isOpen ? '' : 'max-h-[calc(2lh+4px)] overflow-hidden'}`}>
-                    {name}
-                  </span>
+                  <span className={`my-1 font-semibold ${isOpen ? '' : 'line-clamp-2'}`}>{name}</span>
                 </Fold>
                 {entry.kind !== 'setup' && (
                   <Button
@@ -90,11 +88,14 @@ function Steps({ entry: { after, chapters }, upTo, isCurrent, open, onOpen }: St
   if (chapters.length === 0) return <EventRows range={{ after, upTo }} />;
   return (
     <ol className="pb-1 pl-4">
-      {chapters.map(({ label, from, duration }, index) => (
+      {chapters.map(({ label, from, duration, continues }, index) => (
         <li key={`${from} ${label}`} aria-current={index === current && 'step'}>
           <Fold isOpen={index === open} onClick={() => onOpen(index === open ? null : index)}>
             <span className={index === current ? 'font-semibold text-accent' : ''}>{label}</span>
             {duration !== null && <span className="text-caption text-t3">{durationText(duration)}</span>}
+            {continues && (
+              <span className="ml-auto max-w-[45%] pr-4 text-right text-caption text-t2">{t`continues “${continues}”`}</span>
+            )}
           </Fold>
           {index === open && (
             <EventRows

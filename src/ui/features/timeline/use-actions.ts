@@ -16,6 +16,8 @@ export interface ActionChapter {
   from: Micros;
   /** The time between two events, or null. `durationText` words it. */
   duration: Micros | null;
+  /** The brief name of an earlier entry whose story it belongs to. */
+  continues: string | null;
 }
 
 /** Each entry lasts until the next one, so every event belongs to exactly one. */
@@ -65,7 +67,9 @@ export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]
     if (isNew && at - from > PROMPTED_WITHIN && UNPROMPTED.includes(story.step))
       entries.splice(++own, 0, entryOf('unprompted', at, story.trigger - 1, label));
     newest = Math.max(newest, story.trigger);
-    entries[own]!.chapters.push((chapter = { step: story.step, label, from: at, duration: null }));
+    const origin = entries.findLastIndex((entry) => entry.after < story.trigger);
+    const continues = origin < own ? (entries[origin]?.briefName ?? null) : null;
+    entries[own]!.chapters.push((chapter = { step: story.step, label, from: at, duration: null, continues }));
   }
   return entries.map((one, row) => ({ ...one, key: `${row} ${one.from}`, until: entries[row + 1]?.from ?? null }));
 }
@@ -75,7 +79,7 @@ export function useActions(): readonly ActionEntry[] {
   const actions = useCluster(({ pastActions }) => pastActions);
   const beats = useCluster(beatsShown);
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
-  const floor = useGuide(({ undoFloor }) => (isWithheld ? undoFloor || Number.POSITIVE_INFINITY : 0));
+  const floor = useGuide(({ undoFloor, setupEnd }) => (isWithheld ? undoFloor || Number.POSITIVE_INFINITY : setupEnd));
   const shown = useMemo(() => actions.filter(({ after }) => after >= floor), [actions, floor]);
   return useMemo(() => entriesOf(shown, beats), [shown, beats]);
 }

@@ -96,8 +96,11 @@ function undoFloorOf(state: LessonState): number {
 }
 
 function noteUndoFloor(): void {
-  const undoFloor = undoFloorOf(useLesson.getState());
-  if (undoFloor !== useGuide.getState().undoFloor) useGuide.setState({ undoFloor });
+  const [state, guide] = [useLesson.getState(), useGuide.getState()];
+  const undoFloor = undoFloorOf(state);
+  const first = Object.values(state.visits).find(({ history }) => history)?.history;
+  const setupEnd = first?.openedAfter ?? first?.start.eventCount ?? undoFloor;
+  if (undoFloor !== guide.undoFloor || setupEnd !== guide.setupEnd) useGuide.setState({ undoFloor, setupEnd });
 }
 
 /** Follows the lesson from now on. */

@@ -15,7 +15,7 @@ import { type Run, runsOf, useWatchedRun, watchRun } from './watch-run.ts';
 const headings: Record<Column, string> = {
   name: t`Name`,
   questions: t`Questions`,
-  challenges: t`Challenges`,
+  challenges: t`Exercises`,
   help: t`Help`,
   score: t`Score`,
   check: checkHeading(),

@@ -12,6 +12,7 @@ import { timeText } from '../../../narration/time-text.ts';
 import { useActivity } from '../../../state/activity/activity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { type AutosaveNotice, useOpening } from '../../../state/opening.ts';
+import { useSidePanel } from '../../../state/side-panel.ts';
 import { loadScenario } from '../../../state/worker-client.ts';
 import { takeNewVersion } from '../offline/offline.ts';
 import { CancelledNotice, ReplayNotice } from '../replay-notices.tsx';
@@ -65,6 +66,7 @@ function AutosaveCard(): JSX.Element | null {
   const isGuided = useActivity(({ activity }) => activity.kind !== 'free');
   const keptCluster = useOpening((state) => state.keptCluster);
   const isRestored = notice?.is === 'here';
+  const coversHistory = useSidePanel(({ historyOpen }) => historyOpen);
   useEffect(() => {
     if (!isRestored || sessionNumber === 0) return;
     const timer = setTimeout(close, SHOWN_MS);
@@ -77,7 +79,7 @@ function AutosaveCard(): JSX.Element | null {
   }, [isRestored, sessionNumber]);
   const text = notice && noticeText(notice, sessionNumber > 1 || keptCluster !== null);
   // An activity that continues speaks for itself, and the notice's buttons would end it.
-  if (!notice || !text || (isRestored && (isGuided || isInDoubt))) return null;
+  if (!notice || !text || (isRestored && (isGuided || isInDoubt || coversHistory))) return null;
   return (
     <aside aria-label={t`Saved work`} className={`${noticeCard} flex-wrap items-center`}>
       <p role="status" className="max-w-[64ch]">
@@ -96,7 +98,7 @@ function noticeText(notice: AutosaveNotice, isChosen: boolean): string | null {
     case 'here': {
       const [title, time] = [notice.title, timeText(notice.at, 1)];
       return isChosen
-        ? t`Restored an autosaved cluster: ${title}, at ${time}.`
+        ? t`Restored from My work: ${title}, at ${time}.`
         : t`Restored your last cluster: ${title}, at ${time}.`;
     }
     case 'none':

@@ -44,7 +44,11 @@ function Content({ answer, versions }: { answer: SeenAnswer; versions: SeenAnswe
   const { bar, count, version } = answer;
   // The result page draws equal halves before the first vote.
   const parts = versions ?? (bar?.length ? (count?.value === 0 ? [] : bar) : null);
-  const foot = [count && itemCount(count.value, count.items), !versions && version].filter(Boolean).join(' · ');
+  const items = count && itemCount(count.value, count.items);
+  // The database's count beside it can be newer.
+  const foot = [items && (bar?.length ? t`${items} last seen` : items), !versions && version]
+    .filter(Boolean)
+    .join(' · ');
   const text = answerText(answer);
   if (!parts && (!foot || foot === text)) return <span className="line-clamp-2 wrap-anywhere">{text}</span>;
   return (
