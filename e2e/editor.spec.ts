@@ -275,7 +275,10 @@ const endings: Record<string, (swarm: SwarmPage) => Promise<unknown>> = {
   'its node is removed': (swarm) => swarm.run('node1', 'docker-machine rm -y node2'),
   'another scenario is chosen': async (swarm) => {
     await swarm.scenarioButton.click();
-    await swarm.page.getByRole('list', { name: 'Scenarios' }).getByRole('button').last().click();
+    await swarm.page
+      .getByRole('list', { name: 'Scenarios' })
+      .getByRole('button', { name: '5 managers, 5 workers' })
+      .click();
   },
   'its program is interrupted': async (swarm) => {
     await swarm.hostButton.click();

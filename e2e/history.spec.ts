@@ -32,6 +32,8 @@ async function reviewTwoKills(swarm: SwarmPage): Promise<void> {
 test('an action leads to just before it, and through a step to an event and its causes', async ({ swarm }) => {
   await swarm.open();
   await reviewTwoKills(swarm);
+  await swarm.inspector.getByRole('searchbox').fill('kill node5');
+  await expect(swarm.inspector.getByRole('button', { name: /^Go to before/ })).toHaveCount(1);
 });
 
 test('a phone has the History @long', async ({ swarm, page }) => {

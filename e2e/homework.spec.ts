@@ -162,7 +162,7 @@ test('an incident records the named causes and the hints, and has the points of 
   swarm,
 }) => {
   const { page } = swarm;
-  const homework = await begin(swarm, assignmentFile({}, 'incident-3-data-port-closed'), 'Incident 3');
+  const homework = await begin(swarm, assignmentFile({}, 'incident-3-data-port-closed'), 'Troubleshooting 3');
   const { lesson } = homework;
   const guess = async (cause: string): Promise<void> => {
     await page.getByRole('radio', { name: cause }).check();
@@ -179,7 +179,7 @@ test('an incident records the named causes and the hints, and has the points of 
   await lesson.button('Leave the lesson').click();
 
   await homework.openFromLearn('Week 1');
-  await homework.take('Incident 3');
+  await homework.take('Troubleshooting 3');
   await expect(lesson.step).toHaveText('Fix it');
   await expect(page.locator('#stage')).toContainText('4789');
   const node = (await swarm.snapshot()).machines.find(({ closedPorts }) => closedPorts.length > 0)!.name;
@@ -197,7 +197,7 @@ test('an incident records the named causes and the hints, and has the points of 
 });
 
 test('going back to before an incident does not fix it @long', async ({ swarm }) => {
-  const homework = await begin(swarm, assignmentFile({}, INCIDENT), 'Incident 8');
+  const homework = await begin(swarm, assignmentFile({}, INCIDENT), 'Troubleshooting 8');
   const { lesson } = homework;
   await lesson.button('Name the cause').click();
   await swarm.page.getByRole('radio', { name: 'A service is scaled to zero' }).check();

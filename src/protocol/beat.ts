@@ -9,6 +9,8 @@ export type ChapterStep = StoryStep | 'takeover';
 export interface BeatStory {
   readonly trigger: EventId;
   readonly step: ChapterStep;
+  /** After an election, the step `down` begins with a wait, and is named after that until it has ended. */
+  readonly namedAs?: ChapterStep;
   /** The steps that are expected to follow. */
   readonly coming: readonly ChapterStep[];
   readonly nodes: readonly string[];

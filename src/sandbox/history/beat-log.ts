@@ -123,5 +123,14 @@ function storyOf({ story, pacing }: Told): BeatStory | null {
   const told = story.steps[story.step]!;
   const step = told === 'election' && (phase.is === 'majority' || phase.is === 'unknown-nodes') ? 'takeover' : told;
   const caption = pacing?.key ?? `${phase.is} ${trigger}`;
-  return { trigger, step, coming: steps.slice(steps.indexOf(step) + 1), nodes, caption, span: pacing?.span ?? 0 };
+  const waiting = step === 'down' && phase.is === 'heartbeats' && { namedAs: phase.is };
+  return {
+    trigger,
+    step,
+    ...waiting,
+    coming: steps.slice(steps.indexOf(step) + 1),
+    nodes,
+    caption,
+    span: pacing?.span ?? 0,
+  };
 }

@@ -117,7 +117,7 @@ describe('a link', () => {
     const plain = incidentKinds().map((kind) => plainIncident(kind, 8));
     for (const one of [...drawn.slice(0, 40), ...[1, 2, 3].map((level) => incident(8, level)), ...plain]) {
       expect(one.id).toMatch(/^incident-\d+(-(easy|medium|hard|\d+))?$/);
-      expect([one.title, one.start.title]).toEqual(Array(2).fill(expect.stringMatching(/^Incident \d+$/)));
+      expect([one.title, one.start.title]).toEqual(Array(2).fill(expect.stringMatching(/^Troubleshooting \d+$/)));
       expect(JSON.stringify(incidentWithId(one.id))).toBe(JSON.stringify(one));
     }
   });

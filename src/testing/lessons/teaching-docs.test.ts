@@ -44,7 +44,7 @@ describe('the manual', () => {
   });
 
   test('gives an id for every kind of incident', () => {
-    const listed = [...section('Incidents').matchAll(/`([\w-]+)` \| `(incident-[\w-]+)`/g)];
+    const listed = [...section('Troubleshooting').matchAll(/`([\w-]+)` \| `(incident-[\w-]+)`/g)];
     for (const [, kind, id] of listed) expect(incidentWithId(id!)?.kind, id).toBe(kind);
     expect(listed.map(([, kind]) => kind).sort()).toEqual([...incidentKinds()].sort());
   });

@@ -220,8 +220,8 @@ describe('invalid sessions', () => {
   });
 
   test.each([
-    ['', 'contains no session'],
-    ['x'.repeat(50), 'contains no session'],
+    ['', 'contains no cluster'],
+    ['x'.repeat(50), 'contains no cluster'],
     ['3.AAAA', 'another version'],
     ['2.AAAA', 'broken'],
     ['1.', 'broken'],

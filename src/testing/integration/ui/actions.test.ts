@@ -87,3 +87,10 @@ test.each([
 ])('%s is briefly named %s', (command, name) => {
   expect(entriesOf([{ action: { kind: 'command', command }, at: 1, after: 1 }], [])[1].briefName).toBe(name);
 });
+
+test('a node is not called Down while the new leader still waits for it', async () => {
+  const viewer = await play([]);
+  await viewer.kill('node1');
+  await viewer.call({ call: 'advance', seconds: 30 });
+  expect(entries(viewer)[1].chapters.at(-1).label).toBe('Heartbeats missed');
+});

@@ -45,7 +45,7 @@ export default function TeachDialog(): JSX.Element {
             <LessonsToEdit onPresent={presentLesson} onShare={(lesson) => share(assignmentOf(lesson))} />
             <AssignmentList onEdit={edit} onShare={share} onGrade={openClassResults} />
             <Grading />
-            <p className="mt-4 border-t border-line pt-3 text-t2">{t`Open, in the top bar, takes your lab sheets, talks, lessons and assignments.`}</p>
+            <p className="mt-4 border-t border-line pt-3 text-t2">{t`To use your own lab sheet, talk, lesson or assignment, drop its file here or choose it under “Open”.`}</p>
           </div>
         </div>
       </Dialog>

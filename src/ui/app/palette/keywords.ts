@@ -22,7 +22,7 @@ export const KEYWORDS = {
   add: t`add create new make`,
   learn: t`course exercises troubleshooting incidents puzzles homework export progress`,
   open: t`import stack Compose my work autosave session lab sheet Markdown tutorial Play with Docker talk lesson assignment progress`,
-  history: t`timeline events branches bookmarks`,
+  history: t`timeline events log branches bookmarks`,
   intro: t`take the tour`,
   startOver: t`reset restart clear everything cluster again`,
   textSize: t`font size bigger zoom`,

@@ -39,7 +39,10 @@ export default memo(function ChapterList({ chapters }: { chapters: readonly Chap
         }
         if (!story || width < MIN_WIDTH) return null;
         // After an election, one chapter has both the wait and its end, which it must not claim early.
-        const step = item.isCurrent && isCounting && story.step === 'down' ? 'heartbeats' : story.step;
+        const step =
+          item.isCurrent && isCounting && story.step === 'down'
+            ? 'heartbeats'
+            : (chapter.beats.at(-1)?.story?.namedAs ?? story.step);
         const [labels, text] = [stepLabels(step, story.nodes), duration ? durationText(duration) : ''];
         return <ChapterItem key={key} {...item} look={kind} labels={labels} duration={text} />;
       })}
@@ -64,7 +67,13 @@ function ActionItem({ chapter, row, isCurrent }: Pick<ItemProps, 'row' | 'isCurr
       <p>
         {kind === 'action' ? (
           // biome-ignore lint/a11y/useSemanticElements: A time has no address, and a button "kill node1" would promise to kill.
-          <button type="button" role="link" title={t`Go to just before: ${name}`} onClick={() => void lookAt(before)}>
+          <button
+            type="button"
+            role="link"
+            className="truncate"
+            title={t`Go to just before: ${name}`}
+            onClick={() => void lookAt(before)}
+          >
             {label}
           </button>
         ) : (

@@ -19,6 +19,34 @@ function follow(element: HTMLElement | null): void {
   element?.closest('section')?.scrollTo({ top: element.offsetTop });
 }
 
+/** The actions whose names have this text. */
+export function FoundActions({ text }: { text: string }): JSX.Element {
+  const found = useActions().filter(
+    ({ kind, name }) => kind === 'action' && name.toLowerCase().includes(text.toLowerCase()),
+  );
+  return (
+    <ol className="max-h-[40%] flex-none overflow-y-auto px-4 text-small">
+      {found.map((entry) => (
+        <li key={entry.key} className="flex items-center gap-1.5 py-1">
+          <time className="text-caption text-t3">{timeText(entry.from, 0)}</time>
+          <span className="min-w-0 flex-1 font-semibold wrap-anywhere">{entry.name}</span>
+          <GoBefore entry={entry} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function GoBefore({ entry: { name, before } }: { entry: ActionEntry }): JSX.Element {
+  return (
+    <Button
+      size="small"
+      aria-label={t`Go to before: ${name}`}
+      onClick={() => void lookAt(before)}
+    >{t`Go to before`}</Button>
+  );
+}
+
 export function HistoryActions(): JSX.Element {
   const entries = useActions();
   const history = useCluster(historyKey);
@@ -42,13 +70,7 @@ export function HistoryActions(): JSX.Element {
                   <time className="text-caption text-t3">{timeText(entry.from, 0)}</time>
                   <span className={`my-1 font-semibold ${isOpen ? '' : 'line-clamp-2'}`}>{name}</span>
                 </Fold>
-                {entry.kind !== 'setup' && (
-                  <Button
-                    size="small"
-                    aria-label={t`Go to before: ${name}`}
-                    onClick={() => void lookAt(entry.before)}
-                  >{t`Go to before`}</Button>
-                )}
+                {entry.kind !== 'setup' && <GoBefore entry={entry} />}
               </div>
               {isOpen && (
                 <Steps

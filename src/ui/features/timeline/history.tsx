@@ -8,7 +8,7 @@ import { fetchEventsSince } from '../../state/worker-client.ts';
 import { EventList, EventRegion } from '../../views/canvas/events/event-list.tsx';
 import { BookmarkList } from './bookmark-list.tsx';
 import { BranchList } from './branch-list.tsx';
-import { HistoryActions } from './history-actions.tsx';
+import { FoundActions, HistoryActions } from './history-actions.tsx';
 
 export function History({ canCompare }: { canCompare: boolean }): JSX.Element {
   const text = useSidePanel((state) => state.eventText);
@@ -38,7 +38,10 @@ export function History({ canCompare }: { canCompare: boolean }): JSX.Element {
           <HistoryActions />
         </EventRegion>
       ) : (
-        <EventList text={text} />
+        <>
+          <FoundActions text={text.trim()} />
+          <EventList text={text} />
+        </>
       )}
       <div className="flex-none overflow-y-auto border-t border-line px-4 py-1.5 text-small desktop:max-h-[35%]">
         <BranchList canCompare={canCompare} />

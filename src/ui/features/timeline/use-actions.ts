@@ -59,8 +59,12 @@ export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]
   for (const [index, { at, story, lasted }] of beats.entries()) {
     if (chapter && lasted) chapter.duration = lasted;
     const previous = beats[index - 1]?.story;
-    if (!story || (story.trigger === previous?.trigger && story.step === previous.step)) continue;
-    const [label] = stepLabels(story.step, story.nodes);
+    if (!story) continue;
+    const [label] = stepLabels(story.namedAs ?? story.step, story.nodes);
+    if (chapter && story.trigger === previous?.trigger && story.step === previous.step) {
+      chapter.label = label;
+      continue;
+    }
     while (entries[own + 1] && entries[own + 1]!.from <= at) own++;
     const { from, after, name } = entries[own]!;
     const isNew = story.trigger > Math.max(newest, after) && label !== name;
