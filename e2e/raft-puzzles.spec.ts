@@ -117,6 +117,6 @@ test('a course that was finished without the puzzles stays finished @long', asyn
   await swarm.page.addInitScript((text) => localStorage.setItem('swarmscope.lessons', text), progress);
   await swarm.open();
   await press(swarm, 'Learn');
-  await expect(swarm.page.getByRole('dialog')).toContainText('You have completed the course.');
+  await expect(swarm.page.getByRole('dialog')).toContainText('You have completed all lessons.');
   await expect(swarm.page.getByRole('region', { name: 'Raft exercises' })).toContainText('0/7');
 });

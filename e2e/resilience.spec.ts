@@ -55,6 +55,8 @@ test('once loaded, the page needs no network @long', async ({ swarm, context }) 
   // The worker fetches the images' programs and the shell's tools by itself. A write and a tool wait for them.
   await askedForTools;
   await swarm.run('node1', 'docker volume create data; echo 1 | jq .');
+  // Only the service worker, which is blocked here, fetches the scenarios' pictures in advance.
+  await page.route('**/*.webp', (route) => route.fulfill({ status: 204 }));
   await context.setOffline(true);
   await swarm.clickOn('machine:node3', 'right');
   await page.getByRole('menu').getByRole('menuitem', { name: 'Kill node' }).click();

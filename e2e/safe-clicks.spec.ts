@@ -120,7 +120,10 @@ for (const [kind, file] of Object.entries({ 'a plain lesson': LESSON, 'an assign
     const homework = await beginHomework(swarm, file);
     const terminal = await swarm.openTerminal('node1');
     const unsaved = page.getByRole('complementary', { name: 'Unsaved text' });
-    const autosaves = page.getByRole('region', { name: 'My work' }).getByRole('listitem');
+    const autosaves = page
+      .getByRole('region', { name: 'My work' })
+      .getByRole('listitem')
+      .filter({ hasNotText: 'This tab shows it' });
     await terminal.enter('docker service scale -d web=3 > solution');
     await homework.lesson.advanceUntilDone();
     await terminal.enter('nano draft');
