@@ -278,7 +278,7 @@ test.describe('?lesson=URL', () => {
       await expect(dialog(page, 'The link could not be opened').getByRole('alert')).toContainText(cause);
     }
     await button(page, 'Open a file or My work').click();
-    await expect(dialog(page, 'Open')).toBeVisible();
+    await expect(button(page, 'Choose files')).toBeVisible();
     await openFile(page, { name: 'a.md', text: LESSON }, 'Do it as an assignment');
     await expect(dialog(page, 'From afar')).toBeVisible();
     expect(page.url()).not.toContain('lesson=');

@@ -31,7 +31,7 @@ export function TopBar() {
   return (
     <header className="grid h-11 flex-none grid-cols-[minmax(0,1fr)_auto_minmax(max-content,1.45fr)] items-center gap-2 border-b border-line bg-chrome pr-2 pl-5 narrow:grid-cols-[minmax(0,1fr)_auto_auto] narrow:gap-1 narrow:pl-2 low:h-9">
       <div className="flex min-w-0 items-center gap-1">
-        <h1 translate="no" className="mr-2 flex items-center gap-2 text-[17px] font-bold tracking-[-0.01em]">
+        <h1 translate="no" className="flex items-center gap-2 text-[17px] font-bold tracking-[-0.01em]">
           <Logo />
           <span className="max-[1160px]:sr-only max-[1440px]:[&:lang(de)]:sr-only">Swarmscope</span>
         </h1>
