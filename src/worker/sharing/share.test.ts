@@ -189,7 +189,7 @@ describe('a large session is read', () => {
 describe('invalid sessions', () => {
   test.each<[string, unknown, string]>([
     ['no JSON', 'hello', 'cannot be read'],
-    ['something else', { a: 1 }, 'not a Swarmscope session'],
+    ['something else', { a: 1 }, 'not a cluster saved by Swarmscope'],
     ['a later form', { ...whole, swarmscope: 3 }, 'another version'],
     ['a part of one', { swarmscope: 1, start }, 'parts of it are missing'],
     ['no hosts', { ...whole, start: { ...start, hosts: [] } }, 'parts of it are missing'],

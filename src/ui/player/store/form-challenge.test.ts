@@ -29,6 +29,6 @@ test('its file is graded and shows no buttons, and opens in the form as it was',
 });
 
 test('a challenge without a goal or with an invalid button is reported', () => {
-  expect(draftProblem({ ...recorded, steps: [{ ...step, goals: [] }] })).toContain('Step 1 is a challenge');
+  expect(draftProblem({ ...recorded, steps: [{ ...step, goals: [] }] })).toContain('Step 1 is an exercise');
   expect(draftProblem({ ...recorded, steps: [{ ...step, text: ['[oops]'] }] })).toContain('not a valid button');
 });
