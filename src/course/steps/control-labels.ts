@@ -1,7 +1,7 @@
 /**
  * The labels of the controls that a step can hide, each with its German. A lesson need not be in the page's language, and a
  * build has only that one, so they are listed here. Tests compare them with the catalogue and with the page.
- * When a label changes, move the old one to `named-parts.ts`, because teachers' lessons still use it.
+ * When a label changes, move the old one to `FORMER_LABELS`, because teachers' lessons still use it.
  */
 import type { PagePart } from '../format/page-parts.ts';
 
@@ -25,7 +25,7 @@ export const CONTROL_LABELS: Readonly<Partial<Record<PagePart, Readonly<Record<s
     Drop: 'Verwerfen',
     'Drop all': 'Alle verwerfen',
     'Advance the timers': 'Timer vorstellen',
-    Puzzles: 'Rätsel',
+    Exercises: 'Aufgaben',
   },
   scale: { 'Scale up': 'Hochskalieren', 'Scale down': 'Herunterskalieren' },
   add: {
@@ -51,8 +51,8 @@ export const CONTROL_LABELS: Readonly<Partial<Record<PagePart, Readonly<Record<s
   },
   history: {
     History: 'Verlauf',
-    'Step back': 'Voriger Moment',
-    'Step forward': 'Nächster Moment',
+    'Step back': 'Schritt zurück',
+    'Step forward': 'Schritt vor',
     Outages: 'Ausfälle',
   },
   suggestions: { 'Suggested commands': 'Vorgeschlagene Befehle' },
@@ -79,8 +79,21 @@ export const CONTROL_LABELS: Readonly<Partial<Record<PagePart, Readonly<Record<s
     'Follow a request': 'Einer Anfrage folgen',
     'Other requests': 'Andere Anfragen',
     'Cast a vote': 'Abstimmen',
-    Examples: 'Beispiele',
+    'Try…': 'Ausprobieren…',
     'Load generator': 'Lastgenerator',
     'Start load': 'Last starten',
   },
+};
+
+export const FORMER_LABELS: typeof CONTROL_LABELS = {
+  moves: { Puzzles: 'Rätsel' },
+  history: {
+    Timeline: 'Zeitleiste',
+    Events: 'Ereignisse',
+    'Previous moment': 'Voriger Moment',
+    'Next moment': 'Nächster Moment',
+  },
+  tools: { 'Frame the nodes by a label': 'Knoten nach einem Label gruppieren' },
+  scenario: { 'Import your stack': 'Deinen Stack importieren' },
+  send: { Examples: 'Beispiele' },
 };

@@ -2,7 +2,7 @@
 import { plainText, textsOf } from '../format/blocks.ts';
 import { blocksOf, buttonsOf, type Lesson, type Step } from '../format/lesson.ts';
 import { PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
-import { CONTROL_LABELS } from './control-labels.ts';
+import { CONTROL_LABELS, FORMER_LABELS } from './control-labels.ts';
 
 /** Descriptions of the parts, and the labels that released lessons rely on. Those match only with their capital letter. */
 const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
@@ -30,7 +30,7 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
     /Overview|Übersicht|\*\*(Application|Anwendung|Raft|Net(work|zwerk)|Scheduler)\*\*/,
   ],
   tools: [/\bTools\b|Werkzeuge|Invariant/],
-  scenario: [/s[cz]enario/i, /Import your stack|Deinen Stack importieren/],
+  scenario: [/s[cz]enario/i],
   share: [/\*\*(Share|Teilen)\*\*/],
   caption: [/caption|narrator|bildunterschrift/i],
   problems: [/problem (list|count)|problemliste/i, /\*\*(Why|Warum)\?/],
@@ -48,7 +48,7 @@ const USE = `${PRESS}|[Cc]hoose|[Ss]elect|[Oo]pen|[Uu]s(e|ing)|[Uu]n[dt]er|[Ww]�
 
 /** Many labels are everyday words, as in "Add a label", so one counts only where the text treats it as a control. */
 function mentionsOf(part: PagePart): RegExp[] {
-  const labels = Object.entries(CONTROL_LABELS[part] ?? {}).flat();
+  const labels = Object.entries({ ...CONTROL_LABELS[part], ...FORMER_LABELS[part] }).flat();
   if (labels.length === 0) return [];
   const label = `(?<!\\p{L})(${labels.map((one) => one.replace(/[?…:].*/, '')).join('|')})(?!\\p{L})`;
   return [

@@ -31,6 +31,8 @@ describe('a step shows', () => {
   test.each([
     ['Open the **Tools** menu.', 'tools'],
     ['Open **History** and wait.', 'history'],
+    ['Click Next moment and wait.', 'history'],
+    ['Click Examples and wait.', 'send'],
     ['Öffne den Verlauf und warte.', 'history'],
     ['Öffne die Zeitleiste und warte.', 'history'],
     ['Use the power button.', 'faults'],

@@ -10,9 +10,10 @@ import { startPage } from '../../ui/app/start-page.ts';
 import { comparisons } from '../../ui/features/comparison/presets.ts';
 import { sceneWithId, shippedTalks } from '../../ui/features/presenting/catalogue.ts';
 import { beginTalk, isBusy, usePresenter } from '../../ui/features/presenting/presenter-state.ts';
+import { assignmentIn } from '../../ui/player/homework/assignment-transfer.ts';
 import { standingOf } from '../../ui/player/homework/homework-items.ts';
 import { nameStudent, useHomework } from '../../ui/player/homework/homework-store.ts';
-import { openAssignmentFile } from '../../ui/player/homework/received-assignment.ts';
+import { openAssignment } from '../../ui/player/homework/open-assignment.ts';
 import { perform } from '../../ui/player/play/lesson-moves.ts';
 import { answerWith, showNextClue } from '../../ui/player/play/lesson-record.ts';
 import { beginStepAgain, enterStep, goToStep, nextStep } from '../../ui/player/play/lesson-state.ts';
@@ -36,7 +37,7 @@ export const { swarmscope } = window;
 const LESSONS = ['ten-minutes', 'leader-dies', 'create-and-scale', 'puzzle-elect', 'test-why', 'incident-6-easy'];
 
 export async function receiveHomework(text) {
-  await openAssignmentFile(new Blob([text]), 'walk.md');
+  openAssignment(assignmentIn(text), 'walk.md');
   const [{ assignment, id }] = useHomework.getState().homework;
   nameStudent(assignment.id, id, 'Student');
 }

@@ -54,7 +54,7 @@ test('an edit is warned of if it affects earlier work', () => {
   );
   expect(editWarnings([own(text)], [incident])).toEqual([
     expect.stringContaining('Work on “Mine” will no longer count'),
-    expect.stringContaining('do not get “Incident 18”'),
+    expect.stringContaining('do not get “Troubleshooting 18”'),
   ]);
 });
 
