@@ -68,7 +68,7 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
   await player.getByRole('slider', { name: 'Position' }).press('End');
   await isShown();
   await player.getByRole('button', { name: 'Close' }).click();
-  await openFile(page, { name: cast.name, mimeType: 'application/x-asciicast', buffer: cast.bytes });
+  await openFile(page, { name: cast.name, text: cast.bytes.toString() });
   await player.getByRole('slider', { name: 'Position' }).press('End');
   await isShown();
   await player.getByRole('button', { name: 'Close' }).click();
