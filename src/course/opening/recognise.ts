@@ -16,7 +16,7 @@ export type Kind =
   | 'address'
   | 'cast'
   | 'stack'
-  /** What docker prints about a real swarm. */
+  /** Docker's listings or inspect output from a real swarm. */
   | 'swarm'
   | 'sheet'
   /** Also a scene, which has the same format. */

@@ -1,4 +1,4 @@
-/** What the picture on each card of Essentials and of the scenarios shows. `npm run cards` takes them. */
+/** Describes the pictures on the cards of Essentials and the scenarios. `npm run cards` takes them. */
 import { MOMENTS, type Moment } from './moments.ts';
 
 export interface Card extends Partial<Moment> {

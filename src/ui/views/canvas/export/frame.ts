@@ -1,4 +1,4 @@
-/** What every exported picture and clip shows: the view under its caption, or under a scene's band, without controls. */
+/** Frames every exported picture and clip: the view under its caption, or under a scene's band, without controls. */
 import { t } from '@lingui/core/macro';
 import { markupOf, openRenderer, type Renderer } from './markup-image.ts';
 
