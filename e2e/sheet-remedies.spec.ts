@@ -141,6 +141,39 @@ test('a service that holds the port can be removed, and the remedies come into s
   await swarm.advanceUntil('the new service', ({ services }) => services.map(({ name }) => name).join() === 'new');
 });
 
+test('a step that the sheet leaves out is offered, and so is another wording @long', async ({ swarm }) => {
+  const { page } = swarm;
+  const create = 'docker service create --name db --mode global --network back --secret pw';
+  await openLinked(
+    swarm,
+    lab(
+      `echo hush | docker secret create pw -\n${create} --mount type=bind,src=/mnt/db,dst=/data redis`,
+      'cat /run/secrets/pw',
+      'docker node rm node3',
+    ),
+  );
+  const [service, secret, removal] = await cards(page).all();
+  await press(swarm, service);
+  await button(service, 'Create the network back first').click();
+  await swarm.advanceUntil('a rejected task', ({ tasks }) => tasks.some(({ state }) => state === 'rejected'));
+  await press(swarm, service, 'Stop');
+  await expect(service).toContainText('The service db does not start');
+  await expect(ticks(service)).toBeHidden();
+  await button(service, 'Create /mnt/db on all nodes').click();
+  await swarm.advanceUntil('three tasks', ({ services }) => services[0]?.running === 3);
+  await expect(ticks(service)).toBeVisible();
+
+  await press(swarm, secret);
+  await press(swarm, secret, 'Run it in a container');
+  await expect(ticks(secret)).toBeVisible();
+  await expect(page.locator('.xterm-rows:visible')).toContainText(/pw'\s*hush/);
+
+  await press(swarm, removal);
+  await button(removal, 'Let node3 leave its swarm first').click();
+  await swarm.advanceUntil('two nodes', ({ nodes }) => nodes.length === 2);
+  await expect(ticks(removal)).toBeVisible();
+});
+
 test('a block that was scrolled to where the last Run was gets the next click @long', async ({ swarm }) => {
   const { page } = swarm;
   const text = 'Text\n\n'.repeat(30);

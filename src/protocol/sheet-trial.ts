@@ -13,10 +13,21 @@ export const LACK_KINDS = [
   'object',
   /** The name is that of a service that already has the port or the name. */
   'vacancy',
+  /** A container has this name, or something has this port of the host. */
+  'container-name',
+  'host-port',
   /** The name is that of a host that is off. */
   'power',
-  /** These have no name. The host is no manager, is in a swarm already, or runs no container. */
+  /** The name is the id of a node that cannot be removed, because it is a manager or is not down. */
+  'demotion',
+  'departure',
+  /** The name is the absolute path of a bind mount. */
+  'directory',
+  /** The name is that of an account on Docker Hub. */
+  'login',
+  /** These have no name. The host is no manager, is no worker, is in a swarm already, or runs no container. */
   'manager',
+  'worker',
   'outsider',
   'containers',
 ] as const;

@@ -137,7 +137,7 @@ function find(place: Place): Found | null {
   if (isTarget && BEFORE_URL_HOST.test(before) && DESCRIBES_HOST.test(written) && !sheet.author.names.has(written))
     return addressValue(place, true);
   if (OTHER_INTERFACE.test(written) && BEFORE_INTERFACE.test(before)) return { value: 'eth0' };
-  if (isJoin(command) && before.endsWith(':') && /port/i.test(written)) return { value: '2377' };
+  if ((isJoin(command) || isInit(command)) && before.endsWith(':') && /port/i.test(written)) return { value: '2377' };
   const isAdvertised = /-addr[ =]$/.test(before);
   if (isAdvertised && OTHER_INTERFACE.test(written)) return addressValue(place, true);
   const isAddress = isAdvertised || after.startsWith(':2377') || before.endsWith('://');

@@ -98,7 +98,7 @@ export function addressValue(place: Place, isPlaceholder: boolean): Found | null
     if (!address) return { value: null, why: t`The host ${host} does not exist yet.` };
     return { value: address, choices: machines.map(({ name, address: value }) => ({ value, label: name })) };
   };
-  if (/^(0|127)\./.test(written)) return null;
+  if (/^(0|127)\./.test(written) || command.includes('docker-machine create')) return null;
   if (/-addr[ =]["']?$/.test(before)) return { ...of(daemon), key: `${daemon} ${written}` };
   const manager = managerOf(place)?.name ?? sheet.setup.hosts[0] ?? daemon;
   if (isJoin(command) || after.startsWith(':2377')) return of(manager);

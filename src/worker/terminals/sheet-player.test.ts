@@ -59,6 +59,15 @@ test.each([
   ['curl -sL https://example.com/a.yml -o b.yml', /^fails .*no internet/],
   ['wget -q https://example.com/a.sh', /^fails .*no internet/],
   ['wget https://example.com/a.yml', /^fails .*no internet/],
+  ['curl -L example.org/a.yml -o a.yml', /^fails .*no internet/],
+  [
+    '$ docker service create -d --name a nginx\n$ docker service ls\nID  NAME  MODE  REPLICAS\nab1  a  replicated  1/1',
+    /^needs-user No task of `a` is running/,
+  ],
+  [
+    '$ docker service create -d --name a nginx\n$ docker service ls\nID  NAME  MODE  REPLICAS\nab1  a  replicated  0/1',
+    /^works$/,
+  ],
   ['curl example.com', /^fails .*no internet/],
   ['curl -fsSL https://get.docker.com -o get.sh', /^works/],
   ['docker run -d --name db1 nginx\ndocker run -d nginx\ndocker stop db1', /^works$/],

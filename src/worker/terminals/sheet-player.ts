@@ -205,7 +205,8 @@ export class SheetPlayer {
     }
     if (!trouble) return WORKS;
     const log = trouble.logs ? await this.#ask(terminal, trouble.logs) : [];
-    return { outcome: 'fails', reason: trouble.reason(errorAmong(log)) };
+    const { lack } = trouble;
+    return { outcome: 'fails', reason: trouble.reason(errorAmong(log)), ...(lack && { lack }) };
   }
 
   async #pass(seconds: number, isOver?: () => boolean): Promise<void> {

@@ -1,6 +1,8 @@
 /** A command that deploys something succeeds even if that cannot start. Only the cluster shows it, a little later. */
 import { t } from '@lingui/core/macro';
+import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { missingDirectory } from './lacks.ts';
 import { code } from './outcomes.ts';
 
 type Cluster = Pick<Snapshot, 'services' | 'tasks' | 'machines'>;
@@ -32,6 +34,7 @@ export interface Trouble {
   reason(error?: string): string;
   /** The command that prints the log, if a program has exited. */
   logs?: string;
+  lack?: Lack | undefined;
 }
 
 /** `ids` are those that the commands in `text` have deployed. */
@@ -49,6 +52,7 @@ export function troubleAmong(ids: readonly string[], text: string, cluster: Clus
     };
     return {
       reason,
+      lack: missingDirectory(failed.err),
       ...(failed.err.includes('non-zero exit') && { logs: `docker service logs --raw --tail 20 ${id}` }),
     };
   }

@@ -1,6 +1,6 @@
 /** Reads from a failed command's output what it lacks. */
 import type { CommandTrace, Lack } from '../../../protocol/sheet-trial.ts';
-import { flatten, isJoin } from '../command-shapes.ts';
+import { flatten, isInit, isJoin } from '../command-shapes.ts';
 import { COMPOSE_NAMES } from '../file-shapes.ts';
 
 const HOME = '/home/docker';
@@ -10,6 +10,11 @@ const MESSAGES: readonly (readonly [Lack['kind'], RegExp])[] = [
   ['repository', /unable to access '([^']+)'/],
   ['manager', /not a swarm manager/],
   ['vacancy', /already in use by service '([\w.-]+)'|service ([\w.-]+) already exists/],
+  ['worker', /attempting to leave the swarm on a node that is participating as a manager/],
+  ['container-name', /container name "\/([\w.-]+)" is already in use/],
+  ['host-port', /:(\d+) failed: port is already allocated|failed to bind host port \D*[\d.]+:(\d+)/],
+  ['demotion', /node (\w+) is a cluster manager/],
+  ['departure', /node (\w+) is not down/],
   ['address', /(?:Could not resolve host(?:name)?|bad address|resolve host address|can't resolve):? ['‘]?([\w.-]*\w)/],
   [
     'address',
@@ -28,17 +33,23 @@ const MESSAGES: readonly (readonly [Lack['kind'], RegExp])[] = [
 const MISSING_FILE =
   /([^\s'":]+)['"]?: no such file or directory|path "([^"]+)" not found|env file (\S+) not found|source path does not exist: (\S+)|stat (\S+): file does not exist/i;
 
+const USES_LISTED_CONTAINERS = /\$\(docker (container )?(ps|ls)\b|^docker (container )?(ps|ls)\b.*\| ?xargs /;
+const PUSHED_TO = /push refers to repository \[docker\.io\/(?!library\/)([\w.-]+)\//;
+
 export function lackOf(line: string, { lines, directory, unset }: CommandTrace): Lack | undefined {
   const command = flatten(line);
   const output = lines.slice(-40).join('\n');
   if (unset[0]) return { kind: 'variable', name: unset[0].name };
-  if (isJoin(command) && output.includes('already part of a swarm')) return { kind: 'outsider', name: '' };
+  if ((isJoin(command) || isInit(command)) && output.includes('already part of a swarm'))
+    return { kind: 'outsider', name: '' };
   for (const [kind, pattern] of MESSAGES) {
     const match = pattern.exec(output);
     if (match) return { kind, name: match.slice(1).join('') };
   }
-  if (/\$\(docker (container )?(ps|ls)\b/.test(command) && output.includes('requires at least'))
+  if (USES_LISTED_CONTAINERS.test(command) && output.includes('requires at least'))
     return { kind: 'containers', name: '' };
+  const account = output.includes('access to the resource is denied') && PUSHED_TO.exec(output)?.[1];
+  if (account) return { kind: 'login', name: account };
   if (output.includes('no configuration file provided')) return { kind: 'file', name: COMPOSE_NAMES[0]! };
   const path = MISSING_FILE.exec(output)
     ?.slice(1)
@@ -47,17 +58,25 @@ export function lackOf(line: string, { lines, directory, unset }: CommandTrace):
   // A folder supplies no file of the system or of a container.
   if (!path || /^docker (container )?exec /.test(command)) return undefined;
   const name = path.startsWith(`${directory}/`) ? path.slice(directory.length + 1) : path.replace(`${HOME}/`, '~/');
-  return name.startsWith('/') ? undefined : { kind: 'file', name };
+  return name.startsWith('/') ? missingDirectory(output) : { kind: 'file', name };
+}
+
+/** A mounted path whose name has a dot is taken for a file. */
+export function missingDirectory(error: string): Lack | undefined {
+  const name = /bind source path does not exist: ((?:\/[\w.-]+)*\/[\w-]+)\/?(?!\S)/.exec(error)?.[1];
+  return name ? { kind: 'directory', name } : undefined;
 }
 
 const NAMED_TARGET =
   /(?:^curl.* -[a-zA-Z]*o|^wget.* -[a-zA-Z]*O| --output(?:-document)?| >)[ =]?["']?([\w~./][\w./-]*)/;
+const DOWNLOADED = /^(?:curl|wget)(?: .*?(https?:\/\/[^\s"']+)|(?: -\w+)* ((?:[\w-]+\.)+[a-z]{2,}\/[^\s"']+))/;
 const KEEPS_REMOTE_NAME = /^wget (?!.*-[a-zA-Z]*O ?-)|^curl.* (-[a-zA-Z]*O|--remote-name)/;
 
 /** Returns the URL and the target file of a download by `curl` or `wget`. */
 export function downloadOf(line: string): { url: string; path: string } | undefined {
   const command = flatten(line);
-  const url = /^(?:curl|wget) .*?(https?:\/\/[^\s"']+)/.exec(command)?.[1];
+  const [, whole, schemeless] = DOWNLOADED.exec(command) ?? [];
+  const url = whole ?? (schemeless && `https://${schemeless}`);
   const remoteName = KEEPS_REMOTE_NAME.test(command) ? /\/\/.+\/(\w[\w.-]*)/.exec(url ?? '')?.[1] : undefined;
   const path = NAMED_TARGET.exec(command)?.[1] ?? remoteName;
   return url && path ? { url, path: path.replace(/^\.\//, '') } : undefined;

@@ -67,6 +67,7 @@ const HTTP_ERROR =
   /\b(40[34] (Forbidden|Not Found|page not found)|50\d (Internal Server|Bad Gateway|Service |Gateway Time))/i;
 const PUBLIC_URL = /https?:\/\/[\w.-]+\.[a-z]{2,}\//;
 const LISTS = /^docker[ -](\w+ )?(ls|list|ps|services|images|logs)\b/;
+const SERVICE_ROW = /^ {0,8}\w{1,25} +([\w.-]+) +(?:(?:replicated|global) +)?(\d+)\/[1-9]/gm;
 const TABLE_HEAD = /^\s*([A-Z]{2,}|Name)( [A-Z]+)?\s{2,}[A-Z]/;
 
 export const errorAmong = (lines: readonly string[]): string | undefined => lines.find((line) => ERROR.test(line));
@@ -79,7 +80,10 @@ export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, 
   const download = downloadOf(line);
   const isOffline =
     [...lines, trace.downloaded].some((one) => one.includes('simulated internet')) ||
-    (/^(curl|wget) /.test(flat) && PUBLIC_URL.test(flat) && lines.some((one) => one.includes('404')));
+    (/^(curl|wget) /.test(flat) && PUBLIC_URL.test(flat) && lines.some((one) => one.includes('404'))) ||
+    (download !== undefined &&
+      lines.some((one) => /(not|unable to) resolve/.test(one)) &&
+      /\.[a-z]+\//.test(download.url));
   if (isOffline)
     return {
       outcome: 'fails',
@@ -108,6 +112,14 @@ export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, 
       reason: t`${command} lists nothing here, but the sheet shows rows.`,
       ...(/^docker (container )?(ps|ls)\b/.test(flat) && { lack: { kind: 'containers', name: '' } }),
     };
+  const lagging = laggingService(lines, printed);
+  if (lagging) {
+    const service = code(lagging);
+    return {
+      outcome: 'needs-user',
+      reason: t`No task of ${service} is running, unlike in the sheet. If it is still starting, run this again.`,
+    };
+  }
   const skipped = lines.find((one) => /^swarmscope: .*assumed to succeed/.test(one));
   if (skipped) return { outcome: 'fails', reason: code(skipped) };
   const note = lines.find((one) => one.startsWith('swarmscope: '));
@@ -141,6 +153,14 @@ function listsNothing(command: string, lines: readonly string[], { text, isOwn }
   return (
     lines.length === 1 && head !== undefined && (shownHead ? head === shownHead && hasRows : /^\w{12} /m.test(text))
   );
+}
+
+/** Returns the name of a service that a list shows without tasks, and that has some in the sheet's list. */
+function laggingService(lines: readonly string[], { text, isOwn }: Printed): string | undefined {
+  const running = (rows: string): Map<string, string> =>
+    new Map([...rows.matchAll(SERVICE_ROW)].map(([, name, count]) => [name!, count!]));
+  const shown = running(isOwn ? text : '');
+  return [...running(lines.join('\n'))].find(([name, count]) => count === '0' && Number(shown.get(name)) > 0)?.[0];
 }
 
 function failure(line: string, error: string, trace: CommandTrace): Outcome {

@@ -54,7 +54,7 @@ function ActiveCard({ part, onEdit }: { part: Part; onEdit(): void }): JSX.Eleme
   const end = useEnd(id);
   const isOver = end?.failure === '' && end.next === undefined;
   const trouble = useTrouble(part, end);
-  const isDone = isOver && !end.isSkipped && !end.isUnsure && !trouble;
+  const isDone = isOver && !end.isSkipped && !end.isUnsure && !trouble.reason;
   const [editedKey, setEditedKey] = useState<string | null>(null);
   const values = valuesIn(pieces);
   const edited = values.find(({ key }) => key === editedKey);

@@ -6,13 +6,15 @@ import { commandsOf } from '../../../course/sheets/commands.ts';
 import { troubleAmong } from '../../../course/sheets/running/aftermath.ts';
 import { commandCode } from '../../../course/sheets/running/outcomes.ts';
 import type { Part } from '../../../course/sheets/sheet.ts';
+import type { Lack } from '../../../protocol/sheet-trial.ts';
 import { Button } from '../../components/button.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import { notePart, type PartEnd, useSheet } from '../../player/sheet/sheet-store.ts';
 import { isUndone, useCluster } from '../../state/cluster-store.ts';
 import { FileRemedies } from './file-remedies.tsx';
 import { usePieces, valuesIn } from './pieces.ts';
-import { HostButtons, lacksFiles, Remedies } from './remedies.tsx';
+import { PreparationButton } from './preparation-button.tsx';
+import { HostButtons, lacksFiles, Remedies, RewordButton } from './remedies.tsx';
 import { runPart, skipCommand } from './run-part.ts';
 import { ValueForm } from './value-form.tsx';
 
@@ -22,8 +24,11 @@ export function useEnd(id: string): PartEnd | undefined {
   return useCluster((state) => (end && !isUndone(state, end.serial) ? end : undefined));
 }
 
+/** The reason is empty if there is no trouble. */
+type ShownTrouble = { reason: string } & Partial<Lack>;
+
 /** Says what is wrong with the services and containers that a part has deployed, unless a later one has changed them. */
-export function useTrouble({ text }: Part, end: PartEnd | undefined): string {
+export function useTrouble({ text }: Part, end: PartEnd | undefined): ShownTrouble {
   const ids = useSheet(
     useShallow(({ ends }) =>
       (end?.deployed ?? []).filter(
@@ -33,12 +38,15 @@ export function useTrouble({ text }: Part, end: PartEnd | undefined): string {
     ),
   );
   return useCluster(
-    ({ snapshot }) => (ids.length > 0 && snapshot && troubleAmong(ids, text, snapshot)?.reason()) || '',
+    useShallow(({ snapshot }) => {
+      const trouble = ids.length > 0 && snapshot ? troubleAmong(ids, text, snapshot) : undefined;
+      return { reason: trouble?.reason() ?? '', ...trouble?.lack };
+    }),
   );
 }
 
 interface Props {
-  trouble: string;
+  trouble: ShownTrouble;
   part: Part;
   onEdit(): void;
 }
@@ -63,6 +71,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
         onSkip={() => skipCommand(part, run.next)}
       >
         <HostButtons part={part} hosts={asked.hosts ?? []} from={run.next} />
+        <RewordButton part={part} command={waiting ?? ''} from={run.next} />
       </ValueForm>
     );
   if (run?.is === 'blocked')
@@ -87,11 +96,15 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
         <Remedies part={part} end={end} onEdit={onEdit} />
       </>
     );
-  if (trouble)
+  const { reason, kind, name = '' } = trouble;
+  if (reason)
     return (
-      <p role="status" className="text-small text-danger">
-        <WithCode text={trouble} />
-      </p>
+      <div className="flex flex-wrap gap-1.5 text-small">
+        <p role="status" className="w-full text-danger">
+          <WithCode text={reason} />
+        </p>
+        {kind && <PreparationButton lack={{ kind, name }} command={part.text} host={host} />}
+      </div>
     );
   const progress = end ? progressOf(part, end) : '';
   if (progress)

@@ -1,4 +1,4 @@
-/** The ways on from a command that has failed: supply what it lacks, choose another host, edit it or skip it. */
+/** The ways on from a command that has failed: supply or prepare what it lacks, choose another host, edit it or skip it. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
@@ -6,19 +6,20 @@ import { keyOf } from '../../../course/sheets/chosen-values.ts';
 import { commandsOf } from '../../../course/sheets/commands.ts';
 import { causeOf } from '../../../course/sheets/running/causes.ts';
 import { code } from '../../../course/sheets/running/outcomes.ts';
+import { rewordingOf } from '../../../course/sheets/running/rewordings.ts';
 import type { Part } from '../../../course/sheets/sheet.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
-import { carryOut, perform } from '../../actions/effects.ts';
+import { carryOut } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import { correctPart, notePart, type PartEnd, setValue, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { FileRemedies, WRAPS } from './file-remedies.tsx';
 import { usePieces, type Value, valuesIn } from './pieces.ts';
+import { PreparationButton } from './preparation-button.tsx';
 import { runPart, skipCommand } from './run-part.ts';
-import { useAttempt } from './use-attempt.ts';
 import { ValueForm } from './value-form.tsx';
 
 const MOST_CHOICES = 4;
@@ -35,6 +36,7 @@ const runsContainers = ({ containers }: MachineView): boolean => containers.some
 /** The hosts that have what the command's own host lacks. */
 const HAS_IT: Partial<Record<Lack['kind'], (machine: MachineView, name: string) => boolean>> = {
   manager: ({ role }) => role === 'manager',
+  worker: ({ role }) => role === 'worker',
   power: ({ role }) => role === 'manager',
   outsider: (machine) => machine.role === null && !isLaptop(machine),
   containers: runsContainers,
@@ -65,7 +67,8 @@ export function Remedies({ part, end, onEdit }: { part: Part; end: PartEnd; onEd
       )}
       {lacksFiles(lack) && <FileRemedies part={part} lack={lack} directory={directory} onSupplied={retry} />}
       <HostButtons part={part} hosts={hosts} from={next} />
-      {lack?.kind === 'vacancy' && <RemoveButton service={lack.name} onRemoved={retry} />}
+      {lack && <PreparationButton lack={lack} command={command} host={part.host} onPrepared={retry} />}
+      <RewordButton part={part} command={command} from={next} />
       {isOff && (
         <Button
           size="small"
@@ -99,29 +102,27 @@ export function HostButtons({
     ));
 }
 
-/** Tutorials leave out the clean-up between their chapters. */
-function RemoveButton({ service, onRemoved }: { service: string; onRemoved(): void }): JSX.Element {
-  const { isBusy, error, attempt } = useAttempt();
-  const remove = (): void =>
-    attempt(async (signal) => {
-      const { exit, output } = await perform({ type: 'command', host: null, command: `docker service rm ${service}` });
-      if (exit !== 0) throw new Error(output);
-      if (!signal.aborted) onRemoved();
-    });
+/** The part keeps the new wording. */
+export function RewordButton({
+  part,
+  command,
+  from,
+}: {
+  part: Part;
+  command: string;
+  from: number;
+}): JSX.Element | null {
+  const rewording = rewordingOf(command);
+  if (!rewording || !part.text.includes(command)) return null;
+  const reword = (): void => {
+    const text = part.text.replace(command, () => rewording.command);
+    correctPart(part.id, { text });
+    void runPart({ ...part, text }, from);
+  };
   return (
-    <>
-      <Button
-        size="small"
-        className={WRAPS}
-        aria-busy={isBusy}
-        onClick={remove}
-      >{t`Remove the service ${service} first`}</Button>
-      {error && (
-        <p role="alert" className="order-last w-full text-danger">
-          {error.message}
-        </p>
-      )}
-    </>
+    <Button size="small" className={WRAPS} onClick={reword}>
+      {rewording.label}
+    </Button>
   );
 }
 

@@ -174,10 +174,13 @@ class PartRunner {
     const status = await runInTerminal(host, text).finally(catchUp).finally(stopListening);
     if (!this.#isCurrent) return { failure: '', next };
     const isStopped = status === INTERRUPTED || !this.#isWanted;
-    if (isStopped && status !== 0 && !isEndless(text)) return { failure: t`Stopped before its end.`, next };
-    if (typeof status !== 'number') return { failure: failureOf(status) ?? '', next };
     const { trace } = await call({ call: 'trace-command', host, command: text });
     if (!this.#isCurrent) return { failure: '', next };
+    // Stop ends only the wait for a service. The cluster then shows whether it starts.
+    const continues = trace.lines.some((line) => line.includes('Operation continuing in background'));
+    if (isStopped && status !== 0 && !isEndless(text) && !continues)
+      return { failure: t`Stopped before its end.`, next };
+    if (typeof status !== 'number') return { failure: failureOf(status) ?? '', next };
     const printed = printedFor(useSheet.getState().open!.sheet, this.#part, next);
     const { outcome, reason, error, lack } = judge(text, status === 0 || isStopped, trace, printed);
     if (outcome !== 'fails') {

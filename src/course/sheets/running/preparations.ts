@@ -1,0 +1,135 @@
+/**
+ * Tutorials leave out steps, and their hosts are only guessed. A preparation is the missing step, made from Docker's
+ * error and the cluster as it is. It changes the cluster, so it is only ever offered.
+ */
+import { t } from '@lingui/core/macro';
+import { maxMachines } from '../../../content/scenarios/scenarios.ts';
+import type { Lack } from '../../../protocol/sheet-trial.ts';
+import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { isLaptop } from '../../../protocol/start.ts';
+import { flatten, isManagerName, needsManager, remoteOf } from '../command-shapes.ts';
+import type { Sheet } from '../sheet.ts';
+import { isHostName } from '../sheet-start.ts';
+
+export interface Preparation {
+  label: string;
+  steps: readonly { host: string; command: string }[];
+}
+
+export interface Situation {
+  sheet: Sheet;
+  /** The command that has failed, as the sheet has it, and the host of its terminal. */
+  command: string;
+  host: string;
+  snapshot: Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'cluster'>;
+}
+
+/** A manager marks a node as down after three heartbeats. */
+const SECONDS_UNTIL_DOWN = 20;
+/** A removed service keeps its port until its tasks have stopped, for which they get 10 s. */
+const SECONDS_UNTIL_FREE = 15;
+const ID = /^[a-z\d]{12,}$/;
+
+const on = (host: string, ...commands: string[]): Preparation['steps'] =>
+  commands.map((command) => ({ host, command }));
+
+export function preparationFor({ kind, name }: Lack, situation: Situation): Preparation | undefined {
+  const { machines, nodes, services, cluster } = situation.snapshot;
+  const daemon = daemonOf(situation);
+  const manager = machines.find(({ isLeader }) => isLeader);
+  if (!daemon) return undefined;
+  const host = daemon.name;
+  const node = nodes.find(({ id }) => id === name)?.machine ?? name;
+  const onManager = (label: string, command: string): Preparation | undefined =>
+    manager && { label, steps: on(manager.name, command) };
+  const removeService = (service: string): Preparation | undefined =>
+    onManager(t`Remove the service ${service} first`, `docker service rm ${service}`);
+  switch (kind) {
+    case 'vacancy':
+      return removeService(name);
+    case 'container-name': {
+      const container = name;
+      return { label: t`Remove the container ${container} first`, steps: on(host, `docker rm -f ${name}`) };
+    }
+    case 'host-port': {
+      const service = services.find(({ ports }) => ports.some(({ published }) => `${published}` === name));
+      const port = name;
+      const freeing = service
+        ? removeService(service.name)
+        : {
+            label: t`Remove the container on port ${port} first`,
+            steps: on(host, `docker rm -f $(docker ps | grep ':${name}->' | cut -d' ' -f1)`),
+          };
+      // The container that could not start has kept its name.
+      const words = situation.command.split(/[^\w.-]+/);
+      const unstarted = daemon.containers.filter((one) => one.state === 'created' && words.includes(one.name));
+      const removals = on(host, ...unstarted.map((one) => `docker rm ${one.name}`));
+      const wait = service ? on(host, `sleep ${SECONDS_UNTIL_FREE}`) : [];
+      return freeing && { ...freeing, steps: [...freeing.steps, ...wait, ...removals] };
+    }
+    case 'manager':
+      if (machines.some(({ role }) => role === 'manager') || (isLaptop(daemon) && machines.length > 1))
+        return undefined;
+      return {
+        label: t`Create a swarm on ${host} first`,
+        steps: [...leaving(daemon), ...on(host, `docker swarm init --advertise-addr ${daemon.address}`)],
+      };
+    case 'outsider':
+      // A manager that leaves by force can take the quorum with it.
+      if (daemon.role === 'manager' && nodes.length > 1 && nodes.some(({ id }) => id === daemon.nodeId))
+        return undefined;
+      return { label: t`Let ${host} leave its swarm first`, steps: leaving(daemon) };
+    case 'node': {
+      if (!manager || !cluster?.joinTokens || !needsManager(flatten(situation.command))) return undefined;
+      const token = cluster.joinTokens[isManagerName(name) ? 'manager' : 'worker'];
+      const join = on(name, `docker swarm join --token ${token} ${manager.address}:2377`);
+      const machine = machines.find((one) => one.name === name);
+      if (machine)
+        return machine.power && machine.swarm === 'inactive'
+          ? { label: t`Join ${node} to the swarm first`, steps: join }
+          : undefined;
+      if (!isHostName(name) || ID.test(name) || machines.length >= maxMachines) return undefined;
+      return { label: t`Add the node ${node} first`, steps: [...on(host, `docker-machine create ${name}`), ...join] };
+    }
+    case 'demotion':
+      return onManager(t`Demote ${node} first`, `docker node demote ${node}`);
+    case 'departure':
+      return {
+        label: t`Let ${node} leave its swarm first`,
+        steps: on(node, 'docker swarm leave', `sleep ${SECONDS_UNTIL_DOWN}`),
+      };
+    case 'network': {
+      if (/\bnetwork (rm|remove|inspect|disconnect)\b/.test(situation.command)) return undefined;
+      const network = name;
+      return onManager(t`Create the network ${network} first`, `docker network create -d overlay --attachable ${name}`);
+    }
+    case 'directory': {
+      const directory = name;
+      const members = machines.filter((one) => one.power && (one.role !== null || one === daemon));
+      return {
+        label: t`Create ${directory} on all nodes`,
+        steps: members.flatMap((one) => on(one.name, `sudo mkdir -p ${name}`)),
+      };
+    }
+    case 'login': {
+      const account = name;
+      return {
+        label: t`Log in as ${account} first`,
+        steps: on(situation.host, `echo simulated | docker login -u ${name} --password-stdin`),
+      };
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** The machine whose Docker the command talks to. */
+function daemonOf({ sheet: { author, setup }, command, host, snapshot }: Situation): MachineView | undefined {
+  const flat = flatten(command);
+  const remote = remoteOf(flat) ?? author.daemons.get(flat);
+  const name = remote === undefined ? host : (setup.hosts[author.hosts.indexOf(remote)] ?? remote);
+  return snapshot.machines.find((machine) => machine.name === name);
+}
+
+const leaving = ({ name, swarm }: MachineView): Preparation['steps'] =>
+  swarm === 'inactive' ? [] : on(name, 'docker swarm leave --force');

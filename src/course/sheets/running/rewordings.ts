@@ -1,0 +1,33 @@
+/** A command that cannot work here as it is written may work in another wording. The user sees it, and chooses it. */
+import { t } from '@lingui/core/macro';
+import { flatten } from '../command-shapes.ts';
+import { quoted } from '../container-shells.ts';
+
+export interface Rewording {
+  label: string;
+  command: string;
+}
+
+const DRIVER = /\s+(?:\\\n\s*)?(?:-d|--driver)[ =]["']?(\w+)["']?/;
+const OPENS_BROWSER = /^(?:open|xdg-open|start|firefox) (?=["']?https?:)/;
+const VALUE = /(?:"[^"]*"|'[^']*'|<[^<>]*>|\$\([^()]*\)|[^\s"';\\])+/;
+
+export function rewordingOf(command: string): Rewording | undefined {
+  const flat = flatten(command);
+  const driver = flat.includes('docker-machine create') ? DRIVER.exec(command)?.[1] : undefined;
+  if (driver && driver !== 'virtualbox')
+    return { label: t`Create a simulated machine instead`, command: withoutDriver(command, driver) };
+  if (OPENS_BROWSER.test(command))
+    return { label: t`Request the page with curl`, command: command.replace(OPENS_BROWSER, 'curl ') };
+  // Only containers have this directory.
+  if (flat.includes('/run/secrets') && !/\bdocker[ -]/.test(flat))
+    return { label: t`Run it in a container`, command: `docker exec <container> sh -c ${quoted(command)}` };
+  return undefined;
+}
+
+/** An option's value cannot be the command's last word, because that is the machine's name. */
+function withoutDriver(command: string, driver: string): string {
+  const space = String.raw`(?:[ \t]|\\\n)+`;
+  const value = `=${VALUE.source}|${space}(?!-)${VALUE.source}(?=${space}[^\\s;&|#\\\\])`;
+  return command.replace(DRIVER, '').replace(new RegExp(`${space}--${driver}-[\\w-]+(?:${value})?`, 'g'), '');
+}

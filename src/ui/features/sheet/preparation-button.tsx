@@ -1,0 +1,52 @@
+/** Offers the step that a sheet has left out. Its commands show in the terminal, as those of any button do. */
+import type { JSX } from 'react';
+import { type Preparation, preparationFor } from '../../../course/sheets/running/preparations.ts';
+import type { Lack } from '../../../protocol/sheet-trial.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { perform } from '../../actions/effects.ts';
+import { Button } from '../../components/button.tsx';
+import { useSheet } from '../../player/sheet/sheet-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { WRAPS } from './file-remedies.tsx';
+import { useAttempt } from './use-attempt.ts';
+
+/** Time skips to the end of each step, by at most this much. */
+const STEP_SECONDS = 120;
+
+interface Props {
+  lack: Lack;
+  command: string;
+  host: string;
+  onPrepared?(): void;
+}
+
+export function PreparationButton({ lack, command, host, onPrepared }: Props): JSX.Element | null {
+  const sheet = useSheet(({ open }) => open!.sheet);
+  const { isBusy, error, attempt } = useAttempt();
+  const offered = (snapshot: Snapshot | null): Preparation | undefined =>
+    snapshot ? preparationFor(lack, { sheet, command, host, snapshot }) : undefined;
+  const label = useCluster(({ snapshot }) => offered(snapshot)?.label);
+  const prepare = (): void =>
+    attempt(async (signal) => {
+      for (const [index, step] of (offered(useCluster.getState().snapshot)?.steps ?? []).entries()) {
+        const { exit, output } = await perform({ type: 'command', ...step, skipsSeconds: STEP_SECONDS }, index > 0);
+        if (exit !== 0) throw new Error(output);
+        if (signal.aborted) return;
+      }
+      onPrepared?.();
+    });
+  return (
+    <>
+      {label && (
+        <Button size="small" className={WRAPS} aria-busy={isBusy} onClick={prepare}>
+          {label}
+        </Button>
+      )}
+      {error && (
+        <p role="alert" className="order-last w-full text-danger">
+          {error.message}
+        </p>
+      )}
+    </>
+  );
+}
