@@ -24,11 +24,14 @@ import {
 import { type RequestedChange, requestedBy, wordsIn } from './requested-changes.ts';
 
 export interface Difference {
-  kind: AspectKind;
+  /** `messages`: those that wait between the managers may not be the ones that the step delivers. */
+  kind: AspectKind | 'messages';
   names: readonly string[];
   expected: string;
   actual: string;
 }
+
+type AspectDifference = Difference & { kind: AspectKind };
 
 /** The expected and the observed state, which carry over from step to step. */
 export interface Drift {
@@ -71,6 +74,7 @@ export class DriftWatch {
   /** The changes whose effects may still be on their way. Null as long as those of the lesson's start may be. */
   readonly #recent: readonly RequestedChange[] | null;
   readonly #words: ReadonlySet<string>;
+  readonly #deliversMessages: boolean;
   #drift: Drift;
 
   /** `start` is the cluster at the step's start. */
@@ -87,6 +91,9 @@ export class DriftWatch {
       wordsIn(
         JSON.stringify([step.goals?.map(({ check }) => check), movesOf(step).map((move) => withRoles(move, start))]),
       ),
+    );
+    this.#deliversMessages = solutionOf(step).some(
+      (move) => move.kind === 'fault' && move.fault.kind.startsWith('raft-deliver'),
     );
     this.#drift = drift;
   }
@@ -127,13 +134,16 @@ export class DriftWatch {
   get differences(): Difference[] {
     // Every move of a puzzle leaves the path of its solution. Its own rules say when a position is lost.
     if (this.#step.puzzle) return [];
-    const isNamed = ({ kind, names }: Difference): boolean =>
+    const isNamed = ({ kind, names }: AspectDifference): boolean =>
       names.some((name) => this.#words.has(name)) || this.#requested.some((change) => covers(change, kind, names));
-    const rank = (difference: Difference): number =>
+    const rank = (difference: AspectDifference): number =>
       KINDS.indexOf(difference.kind) + (isEffect(difference.kind) ? 2 : isNamed(difference) ? 0 : 1) * KINDS.length;
-    return differencesOf(this.#drift)
+    const found = differencesOf(this.#drift)
       .filter((difference) => !isAddition(difference) || (!isEffect(difference.kind) && isNamed(difference)))
       .sort((one, other) => rank(one) - rank(other));
+    // While messages are held, the managers do not recover from a fault that has been undone.
+    const mayHaveLostMessages = found.length === 0 && this.#deliversMessages && this.#drift.disturbedAt !== null;
+    return mayHaveLostMessages ? [{ kind: 'messages', names: [], expected: YES, actual: NO }] : found;
   }
 
   /** Until the step is done, the learner may get wrong what it asks them to change, and in a challenge take their own way. */
@@ -172,7 +182,7 @@ const covers = (change: RequestedChange, kind: AspectKind, names: readonly strin
 const isAddition = ({ kind, actual }: Pick<Difference, 'kind' | 'actual'>): boolean =>
   actual === YES && ['host', 'service', 'network', 'container', 'tasks'].includes(kind);
 
-const isDisturbance = (difference: Difference): boolean => !isEffect(difference.kind) && !isAddition(difference);
+const isDisturbance = (difference: AspectDifference): boolean => !isEffect(difference.kind) && !isAddition(difference);
 
 const valueIn = (aspects: Aspects, key: AspectKey): string | undefined =>
   aspects[key] ?? (isPresence(partsOf(key).kind) ? NO : undefined);
@@ -188,7 +198,7 @@ function changesSince(before: Aspects, snapshot: Snapshot): [AspectKey, string][
   });
 }
 
-function differencesOf(drift: Pick<Drift, 'expected' | 'actual'>): Difference[] {
+function differencesOf(drift: Pick<Drift, 'expected' | 'actual'>): AspectDifference[] {
   return keysOf(drift.expected, drift.actual).flatMap((key) => {
     const [expected, actual] = [valueIn(drift.expected, key), valueIn(drift.actual, key)];
     if (expected === undefined || actual === undefined || expected === actual) return [];

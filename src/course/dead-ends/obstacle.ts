@@ -152,6 +152,8 @@ function differenceText({ kind, names: [name = '', other = ''], expected, actual
       return t`The container ${name} on ${other} no longer runs.`;
     case 'leader':
       return t`The leader is now ${actual}, but the lesson expects ${expected}.`;
+    case 'messages':
+      return t`After an earlier fault, other messages wait between the managers than the lesson expects.`;
     case 'tasks':
       return t`No task of ${name} runs on ${other} any more.`;
   }

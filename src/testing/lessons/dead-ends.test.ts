@@ -50,6 +50,8 @@ async function expectNoDifference(lesson: Lesson, way: 'solution' | 'alternative
 testEvery(3, [
   ['figure-8', 46, 'a manager leaves while it is still starting'],
   ['pre-vote', 3049, 'the learner does a step early, and later undoes it'],
+  ['log-repair', 46, 'the leader restarts while its messages are held'],
+  ['commit-rule', 3048, 'the leader restarts before the first step'],
   ['test-raft', 50, 'a goal that holds at first is lost by the solution'],
 ])('%s has no dead end with seed %i, in which %s', (id, seed) =>
   playWithMischief(lessons.find((lesson) => lesson.id === id)!, seed),
