@@ -199,6 +199,9 @@ test('a service that cannot start takes its tick away, and a chosen name removes
   await press(swarm, remove, 'db');
   await expect(remove).toContainText('docker service rm db');
   expect((await swarm.snapshot()).services).toHaveLength(1);
+  await press(swarm, remove);
+  await expect(ticks(remove)).toBeVisible();
+  await expect(ticks(create)).toBeHidden();
 });
 
 test('on a phone, pages keep the order of their links, and a failure brings the sheet back @long', async ({

@@ -71,6 +71,30 @@ export const loginOf = (command: string): string | undefined =>
 /** The machine on which a command runs another one. */
 export const remoteOf = (command: string): string | undefined => /^docker-machine ssh ([\w.-]+) /.exec(command)?.[1];
 
+const SPACE = String.raw`(?:[ \t]|\\\n){1,40}`;
+const HOST = String.raw`("?\$\{?\w+\}?"?|[A-Za-z][\w.-]{0,62})`;
+const IN_MACHINE = `(?:multipass exec|vagrant ssh) ${HOST}${SPACE}(?:(?:--|-c)${SPACE}|(?=sudo |docker ))`;
+const IN_CONTAINER = `(?:sudo )?docker (?:container )?exec (?:-[it]{1,2} ){0,2}${HOST}${SPACE}`;
+/** Stands in front of a command for another machine or a container, and captures the one or the other. */
+export const WRAPPER = new RegExp(`${IN_MACHINE}|${IN_CONTAINER}`, 'g');
+
+interface RemoteCommand {
+  host: string;
+  isContainer: boolean;
+  inner: string;
+}
+
+/** Returns undefined unless the whole text is a command for one named host. */
+export function remoteCommand(text: string): RemoteCommand | undefined {
+  const [match] = text.slice(0, MAX_EXAMINED).matchAll(WRAPPER);
+  const [wrapper = '', machine, container] = match ?? [];
+  const host = machine ?? container ?? '$';
+  if (match?.index !== 0 || host.includes('$')) return undefined;
+  const rest = text.slice(wrapper.length);
+  const inner = /^vagrant/.test(text) ? rest.replace(/^(["'])(.*)\1$/s, '$2') : rest;
+  return { host, isContainer: container !== undefined, inner };
+}
+
 /** Cloud providers append an id to a host's name, which sheets leave out of their prompts. */
 export const withoutCloudId = (name: string): string => name.replace(/-[\da-f]{8}[\w.-]*$/, '');
 

@@ -66,12 +66,15 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
     const upToLast = mentioned.flatMap((name) => numbered(Number(/^node(\d)$/.exec(name)?.[1] ?? 0)));
     hosts = namesAmong([...mentioned, ...hosts, ...upToLast]);
   }
+  // A host that joins the swarm has not created it.
+  const joining = commands.flatMap(({ command, host }) => (isJoin(command) && (remoteOf(command) ?? host)) || []);
+  const mayLead = (name: string): boolean => hasFormat1Parts || !joining.includes(name);
   const leader = [
     remoteOf(init?.command ?? ''),
     (init ?? commands.find(({ command }) => needsManager(command)))?.host,
     listedLeader,
-    hosts.toSorted().find(isManagerName),
-    hosts.find((name) => /(?<!worker\W?0?)1$/.test(name)),
+    hosts.toSorted().filter(mayLead).find(isManagerName),
+    hosts.filter(mayLead).find((name) => /(?<!worker\W?0?)1$/.test(name)),
     listed.find((name = '') => !isWorkerName(name)),
   ].find((name) => name !== undefined && hosts.includes(name));
   hosts = namesAmong([

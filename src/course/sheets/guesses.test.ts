@@ -27,6 +27,42 @@ test.each([
     block(`$ ${JOIN.replace('token ', 'token\n')}`),
     [`node2: ${JOIN.replace('token ', 'token \\\n')}`],
   ],
+  [
+    'commands for Multipass and Vagrant',
+    block(`multipass launch -n boss\nmultipass exec boss -- ${INIT}\nDone\nmultipass exec left -- ${JOIN}`) +
+      block('vagrant ssh left -c "docker ps"\nT=$(multipass exec boss -- docker swarm join-token -q worker)'),
+    [
+      `boss: ${INIT}`,
+      `left: ${JOIN}`,
+      'left: docker ps',
+      'boss: T=$(docker-machine ssh boss docker swarm join-token -q worker)',
+    ],
+  ],
+  [
+    'containers that enter the swarm, and one that does not',
+    block(`boss$ ${INIT}`) +
+      block(`docker run -d --privileged --name left docker:dind\ndocker exec -it left \\\n  ${JOIN}`) +
+      block('docker exec ci docker ps'),
+    [`boss: ${INIT}`, `left: ${JOIN}`, 'boss: docker exec ci docker ps'],
+  ],
+  [
+    'DOCKER_HOST with the addresses of the hosts',
+    block(`export DOCKER_HOST=10.1.1.1\n${INIT}\nexport DOCKER_HOST=tcp://10.1.1.2:2375\n${JOIN}`) +
+      block('export DOCKER_HOST=10.1.1.1\ndocker ps\nexport DOCKER_HOST=10.1.1.2\ndocker info\nunset DOCKER_HOST\nls') +
+      block('aaa * boss Ready Active Leader\nbbb left Ready Active'),
+    [`boss: ${INIT}`, `left: ${JOIN}`, 'boss: docker ps', 'left: docker info', 'boss: ls'],
+  ],
+  [
+    'a comment above a prompt',
+    block('# docker service to update\n[root@a ~]# ls'),
+    ['node1: # docker service to update\nls'],
+  ],
+  ['an indented comment', block('a: 1\n    # service restart policy\n    b: 2'), []],
+  [
+    'a heading that names a command',
+    `${block('ls')}\n- docker service inspect for Finding the Address\n`,
+    ['node1: ls'],
+  ],
   ['a file that is pasted afterwards', block('FROM nginx') + block('cat > Dockerfile'), ['Dockerfile']],
   ['a here-document in the next block', block('FROM a\nEOF', '`cat > b <<EOF`'), ['node1: cat > b <<EOF\nFROM a\nEOF']],
   ['a script after its editor', block('vi go.sh') + block('docker ps\ndocker info'), ['go.sh']],
@@ -121,4 +157,10 @@ test('a placeholder with spaces names no machine', () => {
   expect(read(block('docker-machine create -d generic --generic-ip-address=<ip or domain> vm1')).setup.hosts).toEqual([
     'vm1',
   ]);
+});
+
+test('a swarm is created on the machine whose address it advertises', () => {
+  const init = 'docker swarm init --advertise-addr $(docker-machine ip a)';
+  const { parts } = read(block('docker-machine create a') + block(init));
+  expect(parts[1]!.text).toContain(`eval $(docker-machine env a)\n${init}`);
 });

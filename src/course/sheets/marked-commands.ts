@@ -29,6 +29,8 @@ const ARROW = /^(?:[\u2190-\u21FF\u2794-\u27BE\u27F5-\u27FF]|-+>$|<-+$|=>$|<=$|:
 /** In these scripts, a remark needs no sign and no space. */
 const UNSPACED_REMARK =
   /^(.{0,60}?docker[^"'<#]*?)([\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\uFF01-\uFF20].*)/u;
+/** No name of a service or container looks like this. */
+const IN_SENTENCE = /^(the|for|of|to|and|is)$|\w,$/;
 const SHELL_OPERATOR = /^(?:[|;&#]|\d?>|<+$|<<)|;$/;
 
 /** `known` are markers that stand in front of a `docker` command nearby. Any program may follow those. */
@@ -59,7 +61,8 @@ export function commandInProse(line: string): MarkedCommand | null {
   if (!call) return isLabelled && found.command.endsWith('.') ? null : found;
   const { least, most, operands, hasFlags } = call;
   if (operands.length < least && !hasFlags) return null;
-  const isSentence = isLabelled && !hasFlags && operands.length > least + 1;
+  const hasProse = isLabelled || operands.some(({ 0: word }) => IN_SENTENCE.test(word));
+  const isSentence = hasProse && !hasFlags && operands.length > least + 1;
   if (most === Infinity) return isSentence ? null : found;
   // A single surplus word is the author's mistake.
   if (operands.length <= most + 1) return found;

@@ -26,6 +26,7 @@ const LISTS_CONTAINERS = /^docker (ps|container (ls|ps))\b/;
 const CREATES_CONTAINER = /^docker[ -](container )?(run|create|compose) /;
 const USES_CONTAINER = /^docker (container )?(exec|stop|kill|rm|logs|top|restart) /;
 const PRINTS_REMARK = /^echo [^|>$`;&]*$/;
+const ADVERTISED_MACHINE = /-addr[ =]"?(?:\$\(|`)docker-machine ip ([\w.-]+)/;
 const LEAVES = /^docker swarm leave( -f| --force)?$/;
 
 export class Placement {
@@ -42,6 +43,8 @@ export class Placement {
   readonly #founders = new Set<string>();
   /** The hosts that join at a prompt of their own. */
   readonly #prompted: ReadonlySet<string | undefined>;
+  /** The values that `DOCKER_HOST` has had. */
+  readonly #addresses: string[] = [];
   #hasMachines: boolean;
   readonly #isLaptop: boolean;
   #leader: string;
@@ -115,6 +118,11 @@ export class Placement {
   #place(stretch: Stretch, named: readonly string[], showsRefusal: boolean): Stretch[] {
     const { command } = stretch;
     const login = loginOf(command);
+    if (stretch.dockerHost !== undefined) {
+      this.#login = this.#known(stretch.dockerHost) ?? this.#hostAt(stretch.dockerHost);
+      onlyShow(stretch);
+      return [stretch];
+    }
     if (login || /^(exit|logout)$/.test(command)) {
       // Each host has a terminal of its own here, so logging in only says where the next commands run.
       this.#login = this.#known(login) ?? this.#namedIn(withoutCloudId(login ?? '')).hosts[0];
@@ -144,13 +152,13 @@ export class Placement {
     stretch.host = given ?? (staysHome ? (this.#login ?? this.home) : this.#guess(command, named, showsRefusal));
     const daemon =
       this.#known(remoteOf(command)) ?? (stretch.host === this.home ? this.#dockerHost : undefined) ?? stretch.host;
-    if (daemon !== stretch.host && needsManager(command) && this.#members.get(daemon) === 'Worker' && !showsRefusal) {
-      this.#dockerHost = this.#leader;
-      const comments = `# ${t`Added, because the next command needs a manager.`}`;
-      return [
-        { ...commandStretch(`eval $(docker-machine env ${this.#leader})`), host: stretch.host, comments },
-        stretch,
-      ];
+    if (daemon !== stretch.host && needsManager(command) && this.#members.get(daemon) === 'Worker' && !showsRefusal)
+      return this.#redirected(stretch, this.#leader, t`Added, because the next command needs a manager.`);
+    const advertised = this.#known(ADVERTISED_MACHINE.exec(command)?.[1]);
+    if (advertised && isInit(command) && daemon === LAPTOP.name) {
+      this.daemons.set(command, advertised);
+      this.#follow(command, advertised);
+      return this.#redirected(stretch, advertised, t`Added, because the next command is meant for this machine.`);
     }
     if (daemon !== stretch.host) this.daemons.set(command, daemon);
     // Sheets list the nodes on a worker to show that it refuses.
@@ -159,6 +167,18 @@ export class Placement {
     if (LISTS_CONTAINERS.test(command) || CREATES_CONTAINER.test(command)) this.#containerHost = stretch.host;
     this.#follow(command, daemon);
     return [stretch];
+  }
+
+  #redirected(stretch: Stretch, machine: string, reason: string): Stretch[] {
+    this.#dockerHost = machine;
+    const added = commandStretch(`eval $(docker-machine env ${machine})`);
+    return [{ ...added, host: stretch.host, comments: `# ${reason}` }, stretch];
+  }
+
+  /** The addresses are given to the hosts in the order in which the sheet first uses them. */
+  #hostAt(address: string): string | undefined {
+    if (address !== '' && !this.#addresses.includes(address)) this.#addresses.push(address);
+    return this.hosts[this.#addresses.indexOf(address)];
   }
 
   #guess(command: string, named: readonly string[], showsRefusal: boolean): string {

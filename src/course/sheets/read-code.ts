@@ -1,5 +1,14 @@
 /** Divides a code block into commands, files and printed output. */
-import { flatten, isInit, isJoin, isUsage, isWholeCommand, looksLikeCommand, MAX_EXAMINED } from './command-shapes.ts';
+import {
+  flatten,
+  isInit,
+  isJoin,
+  isUsage,
+  isWholeCommand,
+  looksLikeCommand,
+  MAX_EXAMINED,
+  remoteCommand,
+} from './command-shapes.ts';
 import { CommandScanner } from './commands.ts';
 import { dedent, type Fence } from './fences.ts';
 import { fileNamesIn, fileTypeOf } from './file-shapes.ts';
@@ -17,6 +26,8 @@ export interface Stretch {
   host?: string | undefined;
   path?: string | undefined;
   isInContainer?: boolean;
+  /** The name or address to which the command sets `DOCKER_HOST`. Empty if it returns to the reader's own host. */
+  dockerHost?: string;
   /** The sheet names its terminal by a number. */
   isAtTerminal?: true;
   /** Of a command that is shown as output: true if another button does its work, and false if the user types it. */
@@ -100,16 +111,24 @@ export function readCode({ info, text }: Fence, lead: string, readsMarkers: bool
     if (name || (type && !type.mayBeOutput && !beginsWithCommand)) return file(type?.isExcerpt ? '' : name);
   }
   if (names.at(-1)?.endsWith('.env') && lines.every((line) => /^(\w+=|#|$)/.test(line))) return file(names.at(-1));
-  const stretches = readSession(prompted, lines, isMarked);
+  const stretches = readSession(prompted, lines, isMarked, readsMarkers);
   return terminal
     ? stretches.map((stretch) => ({ ...stretch, host: `node${terminal}`, isAtTerminal: true }))
     : stretches;
 }
 
 /** The further lines of a command are taken as `written`. With `isMarked`, the sheet says that the block is to be run. */
-function readSession(lines: readonly string[], written: readonly string[], isMarked: boolean): Stretch[] {
-  const isHashPrompt =
-    !isMarked && !lines.some((line) => /^\$ /.test(line) || (/^\S/.test(line) && looksLikeCommand(line)));
+function readSession(
+  lines: readonly string[],
+  written: readonly string[],
+  isMarked: boolean,
+  readsMarkers: boolean,
+): Stretch[] {
+  const isOtherCommand = (line: string): boolean =>
+    /^\$ /.test(line) || (/^\S/.test(line) && looksLikeCommand(line)) || (readsMarkers && !!promptOf(line)?.host);
+  const isHashPrompt = !isMarked && !lines.some(isOtherCommand);
+  const isWhole = (line: string): boolean =>
+    isWholeCommand(line.slice(0, MAX_EXAMINED)) || (readsMarkers && remoteCommand(line) !== undefined);
   const stretches: Stretch[] = [];
   let pending: string[] = [];
   let isPrinting = false;
@@ -125,7 +144,7 @@ function readSession(lines: readonly string[], written: readonly string[], isMar
   };
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at]!;
-    const prompt = promptOf(line, isHashPrompt);
+    const prompt = promptOf(line, isHashPrompt && !(readsMarkers && /^\s{4}/.test(line)));
     const typed = prompt?.rest ?? line.trimStart();
     host = prompt?.host ?? host;
     hasPrompts ||= prompt !== null;
@@ -133,9 +152,9 @@ function readSession(lines: readonly string[], written: readonly string[], isMar
     const isAnswer = hasPrompts && (isInit(previous) || previous.includes('join-token'));
     const isQuoted =
       /swarm join\s/.test(typed) &&
+      !(readsMarkers && remoteCommand(typed)) &&
       (isAnswer || pending.slice(-3).some((above) => /To add a|following command/.test(above)));
-    const isBare =
-      isPrinting || hasPrompts ? isWholeCommand(line.slice(0, MAX_EXAMINED)) : isMarked || looksLikeCommand(line);
+    const isBare = isPrinting || hasPrompts ? isWhole(line) : isMarked || looksLikeCommand(line);
     if (typed === '' || isComment(typed)) pending.push(prompt ? typed : line);
     else if (isUsage(typed) || !(prompt || (isBare && !isQuoted))) {
       pending.push(line);

@@ -12,6 +12,7 @@ import { splitFrontMatter } from './is-sheet.ts';
 import { nameFiles } from './name-files.ts';
 import { Placement } from './place-commands.ts';
 import { type Listing, ProseReader } from './read-prose.ts';
+import { moveRemoteCommands } from './remote-commands.ts';
 import type { Part, Sheet, SheetBlock, SheetDocument } from './sheet.ts';
 
 /** That of a container or service, in a command or a stack file. */
@@ -29,6 +30,7 @@ export function readSheet(document: SheetDocument): Sheet {
   );
   const steps = listings.filter(({ inline }) => !(inline && hasBlocks));
   const stretches = steps.flatMap((listing) => listing.stretches);
+  if (!document.hasFormat1Parts) moveRemoteCommands(stretches);
   unfoldContainerShells(stretches);
   nameFiles(stretches);
   onlyShowPatterns(stretches);

@@ -68,6 +68,8 @@ test.each([
     '$ docker service create -d --name a nginx\n$ docker service ls\nID  NAME  MODE  REPLICAS\nab1  a  replicated  0/1',
     /^works$/,
   ],
+  ['docker stack services a', /^fails .*Nothing found/],
+  ['docker service create --name a -p 80:80 someone/app\ncurl localhost', /^needs-user .*stand-in/],
   ['curl example.com', /^fails .*no internet/],
   ['curl -fsSL https://get.docker.com -o get.sh', /^works/],
   ['docker run -d --name db1 nginx\ndocker run -d nginx\ndocker stop db1', /^works$/],
@@ -185,6 +187,18 @@ test("the folder's files follow the reader into a new directory, and replace a d
 test('a variable that is set on one host is known on another', async () => {
   const source = blocks('node1$ IMAGE=nginx', 'node2$ docker run -d $IMAGE', 'node2$ docker run -d $OTHER');
   expect((await play(source)).problems).toEqual([expect.stringMatching(/^fails `docker run -d \$OTHER`/)]);
+});
+
+test("containers that run Docker are hosts, and get the variables of the reader's shell", async () => {
+  const source = blocks(
+    'docker swarm init\nTOKEN=$(docker swarm join-token -q worker)\nIP=$(docker info -f {{.Swarm.NodeAddr}})',
+    'docker run -d --privileged --name w1 docker:dind',
+    'docker exec w1 docker swarm join --token $TOKEN $IP:2377',
+    '# To add a worker:\ndocker exec -it w2 docker swarm join --token SWMTKN-1-a manager:2377',
+  );
+  const { problems, nodes } = await play(source);
+  expect(problems).toEqual([]);
+  expect(nodes.map(({ machine }) => machine).sort()).toEqual(['node1', 'w1', 'w2']);
 });
 
 test('a chosen value replaces a name only where such a name stands', async () => {

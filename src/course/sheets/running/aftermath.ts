@@ -29,6 +29,9 @@ export function deployedBy(command: string, before: Cluster, after: Cluster): st
   ].map(({ id }) => id);
 }
 
+export const existAll = (ids: readonly string[], cluster: Cluster): boolean =>
+  ids.every((id) => [...cluster.services, ...containersOf(cluster)].some((one) => one.id === id));
+
 export interface Trouble {
   /** Says it with another `error` than the task's, such as a line of its log. */
   reason(error?: string): string;

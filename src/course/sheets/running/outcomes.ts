@@ -61,7 +61,7 @@ export function printedFor({ parts }: Sheet, part: Part, index: number): Printed
 const ERROR = /error|requires|needs|unknown|invalid|no such|not found|fail/i;
 /** A pipeline or a loop succeeds although one of its commands has printed this. */
 const HIDDEN_ERROR =
-  /^(Error response from daemon|Error: |docker: |curl: \(\d+\)|no such (service|task)|bash: .*not found|[\w ]+: .*No such file or directory)/;
+  /^(Error response from daemon|Error: |docker: |curl: \(\d+\)|no such (service|task)|Nothing found in stack|bash: .*not found|[\w ]+: .*No such file or directory)/;
 const TOLERATES_ERRORS = /\blogs\b|journalctl|\|\|/;
 const HTTP_ERROR =
   /\b(40[34] (Forbidden|Not Found|page not found)|50\d (Internal Server|Bad Gateway|Service |Gateway Time))/i;
@@ -111,6 +111,11 @@ export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, 
       outcome: 'fails',
       reason: t`${command} lists nothing here, but the sheet shows rows.`,
       ...(/^docker (container )?(ps|ls)\b/.test(flat) && { lack: { kind: 'containers', name: '' } }),
+    };
+  if (lines.some((one) => one.startsWith('This is a stand-in')))
+    return {
+      outcome: 'needs-user',
+      reason: t`A stand-in has answered ${command}. The real program would answer differently.`,
     };
   const lagging = laggingService(lines, printed);
   if (lagging) {

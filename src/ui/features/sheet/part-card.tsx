@@ -8,9 +8,10 @@ import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { correctPart, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { PartEditor } from './part-editor.tsx';
-import { PartNotes, useEnd, useTrouble } from './part-notes.tsx';
+import { PartNotes, useEnd } from './part-notes.tsx';
 import { usePieces, type Value, valuesIn } from './pieces.ts';
 import { runPart, stopPart } from './run-part.ts';
+import { useTrouble } from './use-trouble.ts';
 import { ValueForm } from './value-form.tsx';
 
 /** A join token would fill three lines. */

@@ -1,12 +1,9 @@
 /** Says under a part what it is waiting for, how it has failed and what may help, or what the trial has found. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { useShallow } from 'zustand/react/shallow';
 import { commandsOf } from '../../../course/sheets/commands.ts';
-import { troubleAmong } from '../../../course/sheets/running/aftermath.ts';
 import { commandCode } from '../../../course/sheets/running/outcomes.ts';
 import type { Part } from '../../../course/sheets/sheet.ts';
-import type { Lack } from '../../../protocol/sheet-trial.ts';
 import { Button } from '../../components/button.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import { notePart, type PartEnd, useSheet } from '../../player/sheet/sheet-store.ts';
@@ -16,33 +13,13 @@ import { usePieces, valuesIn } from './pieces.ts';
 import { PreparationButton } from './preparation-button.tsx';
 import { HostButtons, lacksFiles, Remedies, RewordButton } from './remedies.tsx';
 import { runPart, skipCommand } from './run-part.ts';
+import type { ShownTrouble } from './use-trouble.ts';
 import { ValueForm } from './value-form.tsx';
 
 /** Returns how a part has ended, unless Undo has taken that back. */
 export function useEnd(id: string): PartEnd | undefined {
   const end = useSheet(({ ends }) => ends[id]);
   return useCluster((state) => (end && !isUndone(state, end.serial) ? end : undefined));
-}
-
-/** The reason is empty if there is no trouble. */
-type ShownTrouble = { reason: string } & Partial<Lack>;
-
-/** Says what is wrong with the services and containers that a part has deployed, unless a later one has changed them. */
-export function useTrouble({ text }: Part, end: PartEnd | undefined): ShownTrouble {
-  const ids = useSheet(
-    useShallow(({ ends }) =>
-      (end?.deployed ?? []).filter(
-        (id) =>
-          !Object.values(ends).some((other) => other && other.serial > end!.serial && other.deployed?.includes(id)),
-      ),
-    ),
-  );
-  return useCluster(
-    useShallow(({ snapshot }) => {
-      const trouble = ids.length > 0 && snapshot ? troubleAmong(ids, text, snapshot) : undefined;
-      return { reason: trouble?.reason() ?? '', ...trouble?.lack };
-    }),
-  );
 }
 
 interface Props {

@@ -26,6 +26,8 @@ export interface PartEnd {
   isUnsure?: true;
   /** The ids of the services and containers that it has created or changed. */
   deployed?: readonly string[];
+  /** Why they did not start, when that was last seen. It stands once they are gone or have been changed. */
+  trouble?: string;
   /** That of `UndoState`, so that Undo takes the mark back too. */
   serial: number;
 }

@@ -1,0 +1,39 @@
+/**
+ * Sheets reach their hosts through Multipass, Vagrant, `DOCKER_HOST`, or containers that run Docker. None of these is
+ * simulated, and each host has a terminal, so the command runs there.
+ */
+import { isInit, isJoin, remoteCommand, WRAPPER } from './command-shapes.ts';
+import { onlyShow } from './name-files.ts';
+import { commandStretch, type Stretch } from './read-code.ts';
+
+const SHELL = /^(?:\/bin\/)?(?:ba|a)?sh$/;
+/** The simulated hosts do listen on port 2376, which `docker-machine env` names. */
+const SETS_DOCKER_HOST =
+  /^(?:export DOCKER_HOST=["']?(?:(?:tcp|ssh):\/\/)?(?:\w+@)?([\w.-]*)(?::2375)?["']?|unset DOCKER_HOST)$/;
+const CREATES_HOST = /^(?:multipass launch|docker (?:container )?run)\b.* (?:--name|-n)[ =]([\w.-]+)/;
+
+export function moveRemoteCommands(stretches: readonly Stretch[]): void {
+  const commands = stretches.filter(({ kind }) => kind === 'command');
+  // A container is a host only if it enters a swarm.
+  const hosts = new Set(
+    commands.flatMap(({ text, command }) => {
+      const remote = remoteCommand(text);
+      return remote && (!remote.isContainer || isInit(command) || isJoin(command)) ? remote.host : [];
+    }),
+  );
+  // The rest of a longer command, and variables, belong to the reader's own shell.
+  const bySsh = (wrapper: string, machine?: string, container?: string): string =>
+    machine !== undefined || hosts.has(container!) ? `docker-machine ssh ${machine ?? container} ` : wrapper;
+  for (const stretch of commands) {
+    const remote = remoteCommand(stretch.text);
+    const isMoved = remote !== undefined && hosts.has(remote.host) && !remote.inner.includes('$');
+    const own = isMoved ? remote.inner.replace(SHELL, `ssh ${remote.host}`) : stretch.text;
+    const text = own.replace(WRAPPER, bySsh);
+    if (text !== stretch.text) Object.assign(stretch, commandStretch(text), isMoved && { host: remote.host });
+    if (hosts.has(CREATES_HOST.exec(stretch.command)?.[1] ?? '')) onlyShow(stretch);
+  }
+  for (const stretch of commands) {
+    const match = SETS_DOCKER_HOST.exec(stretch.command);
+    if (match) stretch.dockerHost = match[1]?.replace(/^(localhost|127\..*)$/, '') ?? '';
+  }
+}
