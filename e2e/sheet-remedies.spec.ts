@@ -204,6 +204,27 @@ test('a service that cannot start takes its tick away, and a chosen name removes
   await expect(ticks(create)).toBeHidden();
 });
 
+test('a failed update leaves the earlier tick, and a host that is off can be started @long', async ({ swarm }) => {
+  const { page } = swarm;
+  await openLinked(
+    swarm,
+    lab(
+      'docker service create --name web nginx',
+      'docker service update --image nginx:nope web',
+      'docker-machine stop node2',
+      'node2$ hostname',
+    ),
+  );
+  const [create, update, stop, last] = await cards(page).all();
+  for (const card of [create, update, stop, last]) await press(swarm, card);
+  await expect(update).toContainText('No such image');
+  await expect(ticks(create)).toBeVisible();
+  await button(last, 'Start node2').click();
+  await expect(last).not.toContainText('powered off');
+  await press(swarm, last);
+  await expect(ticks(last)).toBeVisible();
+});
+
 test('on a phone, pages keep the order of their links, and a failure brings the sheet back @long', async ({
   swarm,
 }) => {

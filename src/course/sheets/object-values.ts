@@ -73,7 +73,10 @@ export function candidatesOf(kind: Kind, place: Place): Candidate[] {
     case 'stack':
       return [...new Set(services.flatMap(({ stack }) => stack ?? []))].map((name) => named(name));
     case 'network':
-      return networks.map(({ name }) => named(name));
+      // Nothing can be attached to the ingress network.
+      return networks
+        .filter(({ ingress }) => !ingress || !place.before.includes('--net'))
+        .map(({ name }) => named(name));
     case 'task':
       return tasks
         .filter(({ desiredState }) => desiredState === 'running')
@@ -81,6 +84,7 @@ export function candidatesOf(kind: Kind, place: Place): Candidate[] {
     case 'container':
       return (machines.find(({ name }) => name === place.daemon)?.containers ?? [])
         .filter(({ state }) => state === 'running' || / (rm|start) $/.test(place.before))
+        .filter(({ taskId }) => taskId !== null || !place.command.includes('/run/secrets'))
         .map(({ id, name, image }) => ({
           value: id.slice(0, 12),
           label: taskNames(name)[0]!,

@@ -68,6 +68,10 @@ test.each([
     '$ docker service create -d --name a nginx\n$ docker service ls\nID  NAME  MODE  REPLICAS\nab1  a  replicated  0/1',
     /^works$/,
   ],
+  [
+    'docker run -d nginx\ndocker service create --constraint node.role==worker nginx\ndocker exec <container> ls /run/secrets',
+    /^needs-user No such container runs on this host/,
+  ],
   ['docker stack services a', /^fails .*Nothing found/],
   ['docker service create --name a -p 80:80 someone/app\ncurl localhost', /^needs-user .*stand-in/],
   ['curl example.com', /^fails .*no internet/],
@@ -268,4 +272,10 @@ test('a sourced file knows its own path', async () => {
 test("another service's task is not replaced by the only container that there is", async () => {
   const source = blocks('docker run -d nginx', 'docker exec shop_api.1.u4m1c8z2k7q0w5e9r3t6y1p8a ls');
   expect((await play(source)).problems).toEqual([expect.stringMatching(/^needs-user /)]);
+});
+
+test('the ingress network is not offered for attaching', async () => {
+  const document = { source: blocks('docker node ls'), corrections: {}, values: { 'network back': '' } };
+  const [, piece] = new SheetPlayer(document, platform).fill('docker service create --network back nginx', 'node1');
+  expect(piece).toMatchObject({ written: 'back', choices: [] });
 });

@@ -81,6 +81,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
           <WithCode text={reason} />
         </p>
         {kind && <PreparationButton lack={{ kind, name }} command={part.text} host={host} />}
+        <Button size="small" onClick={onEdit}>{t`Edit`}</Button>
       </div>
     );
   const progress = end ? progressOf(part, end) : '';

@@ -55,8 +55,6 @@ export function Remedies({ part, end, onEdit }: { part: Part; end: PartEnd; onEd
         .map(({ name }) => name),
     ),
   );
-  const node = part.host;
-  const isOff = useCluster(({ snapshot }) => snapshot?.machines.some(({ name, power }) => name === node && !power));
   const awaitRun = (): void => notePart('ends', part.id, { ...end, failure: '', lack: undefined });
   const retry = (): void => void runPart(part, next);
   return (
@@ -69,16 +67,27 @@ export function Remedies({ part, end, onEdit }: { part: Part; end: PartEnd; onEd
       <HostButtons part={part} hosts={hosts} from={next} />
       {lack && <PreparationButton lack={lack} command={command} host={part.host} onPrepared={retry} />}
       <RewordButton part={part} command={command} from={next} />
-      {isOff && (
-        <Button
-          size="small"
-          onClick={() => carryOut([{ type: 'fault', fault: { kind: 'power-on', machine: node } }])}
-        >{t`Start ${node}`}</Button>
-      )}
+      <StartButtons host={part.host} onStarted={awaitRun} />
       <Button size="small" onClick={onEdit}>{t`Edit`}</Button>
       <Button size="small" onClick={() => skipCommand(part, next)}>{t`Skip`}</Button>
     </div>
   );
+}
+
+/** Starts the part's own host, or the managers that a swarm without a leader misses. */
+function StartButtons({ host, onStarted }: { host: string; onStarted(): void }): JSX.Element[] {
+  const stopped = useCluster(
+    useShallow(({ snapshot }) =>
+      (snapshot?.machines ?? [])
+        .filter(({ name, power, storedLog }) => !power && (name === host || (storedLog && !snapshot?.quorum?.leader)))
+        .map(({ name }) => name),
+    ),
+  );
+  const start = (machine: string): void => {
+    carryOut([{ type: 'fault', fault: { kind: 'power-on', machine } }]);
+    onStarted();
+  };
+  return stopped.map((node) => <Button key={node} size="small" onClick={() => start(node)}>{t`Start ${node}`}</Button>);
 }
 
 /** The part keeps the host that is chosen. */

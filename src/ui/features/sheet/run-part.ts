@@ -10,7 +10,7 @@ import type { Part, SheetDocument } from '../../../course/sheets/sheet.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { catchUp, failureOf, latestSnapshot, runInTerminal } from '../../player/play/lesson-moves.ts';
-import { notePart, type PartEnd, type PartRun, setValue, useSheet } from '../../player/sheet/sheet-store.ts';
+import { notePart, type PartEnd, type PartRun, setValue, supersede, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { isUndone, useCluster } from '../../state/cluster-store.ts';
@@ -170,6 +170,7 @@ class PartRunner {
   async #runCommand(text: string, before: Snapshot): Promise<Ending | undefined> {
     const { host } = this.#part;
     const { next } = this;
+    supersede(deployedBy(text, before, before));
     const stopListening = onCommandNeedsTime(() => setPlaying(true), this.#signal);
     const status = await runInTerminal(host, text).finally(catchUp).finally(stopListening);
     if (!this.#isCurrent) return { failure: '', next };

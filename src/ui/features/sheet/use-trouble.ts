@@ -12,20 +12,13 @@ export type ShownTrouble = { reason: string } & Partial<Lack>;
 
 /** A part does not get its tick when a later one changes or removes what could not start. */
 export function useTrouble({ id, text }: Part, end: PartEnd | undefined): ShownTrouble {
-  const { deployed = [], serial = 0, trouble: earlier = '' } = end ?? {};
-  const ids = useSheet(
-    useShallow(({ ends }) =>
-      deployed.filter(
-        (one) => !Object.values(ends).some((other) => other && other.serial > serial && other.deployed?.includes(one)),
-      ),
-    ),
-  );
+  const { deployed = [], isSuperseded, trouble: earlier = '' } = end ?? {};
   const shown = useCluster(
     useShallow(({ snapshot }): ShownTrouble => {
       if (!snapshot || deployed.length === 0) return { reason: earlier };
-      const trouble = troubleAmong(ids, text, snapshot);
+      const trouble = troubleAmong(deployed, text, snapshot);
       if (trouble) return { reason: trouble.reason(), ...trouble.lack };
-      return { reason: ids.length === deployed.length && existAll(ids, snapshot) ? '' : earlier };
+      return { reason: !isSuperseded && existAll(deployed, snapshot) ? '' : earlier };
     }),
   );
   useEffect(() => {

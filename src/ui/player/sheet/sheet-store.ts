@@ -28,6 +28,8 @@ export interface PartEnd {
   deployed?: readonly string[];
   /** Why they did not start, when that was last seen. It stands once they are gone or have been changed. */
   trouble?: string;
+  /** A later command has changed some of them, which are then no longer in `deployed`. */
+  isSuperseded?: true;
   /** That of `UndoState`, so that Undo takes the mark back too. */
   serial: number;
 }
@@ -118,6 +120,13 @@ export function notePart<Table extends 'ends' | 'runs' | 'verdicts'>(
   row: SheetState[Table][string],
 ): void {
   useSheet.setState((state) => ({ [table]: { ...state[table], [id]: row } }));
+}
+
+/** What becomes of these services is from now on the doing of the command that changes them. */
+export function supersede(ids: readonly string[]): void {
+  for (const [id, end] of Object.entries(useSheet.getState().ends))
+    if (end?.deployed?.some((one) => ids.includes(one)))
+      notePart('ends', id, { ...end, deployed: end.deployed.filter((one) => !ids.includes(one)), isSuperseded: true });
 }
 
 useSheet.subscribe((state, before) => {
