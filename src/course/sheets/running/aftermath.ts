@@ -29,10 +29,12 @@ export function deployedBy(command: string, before: Cluster, after: Cluster): st
   ].map(({ id }) => id);
 }
 
-export const existAll = (ids: readonly string[], cluster: Cluster): boolean =>
-  ids.every((id) => [...cluster.services, ...containersOf(cluster)].some((one) => one.id === id));
+export const exists = (id: string, cluster: Cluster): boolean =>
+  [...cluster.services, ...containersOf(cluster)].some((one) => one.id === id);
 
 export interface Trouble {
+  /** That of the service or container. */
+  id: string;
   /** Says it with another `error` than the task's, such as a line of its log. */
   reason(error?: string): string;
   /** The command that prints the log, if a program has exited. */
@@ -46,7 +48,7 @@ export function troubleAmong(ids: readonly string[], text: string, cluster: Clus
     const service = code(name);
     const state = updateStatus?.state ?? '';
     if (state.startsWith('rollback') && !ROLLS_BACK.test(text))
-      return { reason: () => t`The update of ${service} has failed, and was rolled back.` };
+      return { id, reason: () => t`The update of ${service} has failed, and was rolled back.` };
     const failed = running < desired || state.endsWith('paused') ? failedStart(cluster.tasks, id) : undefined;
     if (!failed) continue;
     const reason = (error = failed.err): string => {
@@ -54,6 +56,7 @@ export function troubleAmong(ids: readonly string[], text: string, cluster: Clus
       return t`The service ${service} does not start: ${message}`;
     };
     return {
+      id,
       reason,
       lack: missingDirectory(failed.err),
       ...(failed.err.includes('non-zero exit') && { logs: `docker service logs --raw --tail 20 ${id}` }),
@@ -62,7 +65,7 @@ export function troubleAmong(ids: readonly string[], text: string, cluster: Clus
   const exited = containersOf(cluster).find((one) => ids.includes(one.id) && hasExitedAtOnce(one));
   if (!exited) return undefined;
   const [container, status] = [code(exited.name), exited.exitCode];
-  return { reason: () => t`The container ${container} has exited at once, with status ${status}.` };
+  return { id: exited.id, reason: () => t`The container ${container} has exited at once, with status ${status}.` };
 }
 
 function failedStart(tasks: readonly TaskView[], service: string): TaskView | undefined {

@@ -1,29 +1,30 @@
 /** Says what is wrong with the services and containers that a part has deployed. */
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { existAll, troubleAmong } from '../../../course/sheets/running/aftermath.ts';
+import { exists, troubleAmong } from '../../../course/sheets/running/aftermath.ts';
 import type { Part } from '../../../course/sheets/sheet.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import { notePart, type PartEnd, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 
-/** The reason is empty if there is no trouble. */
-export type ShownTrouble = { reason: string } & Partial<Lack>;
+export type ShownTrouble = { id: string; reason: string } & Partial<Lack>;
+
+const NO_TROUBLE: ShownTrouble = { id: '', reason: '' };
 
 /** A part does not get its tick when a later one changes or removes what could not start. */
 export function useTrouble({ id, text }: Part, end: PartEnd | undefined): ShownTrouble {
-  const { deployed = [], isSuperseded, trouble: earlier = '' } = end ?? {};
+  const { deployed = [], trouble: earlier } = end ?? {};
   const shown = useCluster(
     useShallow(({ snapshot }): ShownTrouble => {
-      if (!snapshot || deployed.length === 0) return { reason: earlier };
-      const trouble = troubleAmong(deployed, text, snapshot);
-      if (trouble) return { reason: trouble.reason(), ...trouble.lack };
-      return { reason: !isSuperseded && existAll(deployed, snapshot) ? '' : earlier };
+      const trouble = snapshot && deployed.length > 0 ? troubleAmong(deployed, text, snapshot) : undefined;
+      if (trouble) return { id: trouble.id, reason: trouble.reason(), ...trouble.lack };
+      const hasRecovered = earlier && snapshot && deployed.includes(earlier.id) && exists(earlier.id, snapshot);
+      return earlier && !hasRecovered ? earlier : NO_TROUBLE;
     }),
   );
   useEffect(() => {
-    if (end && end === useSheet.getState().ends[id] && shown.reason !== earlier)
-      notePart('ends', id, { ...end, trouble: shown.reason });
-  }, [id, end, shown.reason, earlier]);
+    if (!end || end !== useSheet.getState().ends[id] || shown.reason === (earlier?.reason ?? '')) return;
+    notePart('ends', id, { ...end, trouble: shown.reason ? { id: shown.id, reason: shown.reason } : undefined });
+  }, [id, end, shown, earlier]);
   return shown;
 }

@@ -156,7 +156,7 @@ const endSchema = v.object({
   lack: v.optional(v.object({ kind: v.picklist(LACK_KINDS), name: v.string() })),
   directory: v.optional(v.string()),
   deployed: v.optional(v.array(v.string())),
-  trouble: v.optional(v.string()),
+  trouble: v.optional(v.object({ id: v.string(), reason: v.string() })),
 });
 const endsSchema = v.record(v.string(), v.optional(endSchema));
 

@@ -24,12 +24,10 @@ export interface PartEnd {
   isSkipped?: true;
   /** It is not known how one of its commands has ended. */
   isUnsure?: true;
-  /** The ids of the services and containers that it has created or changed. */
+  /** The ids of the services and containers that it has created or changed, and no later command has. */
   deployed?: readonly string[];
-  /** Why they did not start, when that was last seen. It stands once they are gone or have been changed. */
-  trouble?: string;
-  /** A later command has changed some of them, which are then no longer in `deployed`. */
-  isSuperseded?: true;
+  /** Why one of them did not start, when that was last seen. It stands once that one is gone or has been changed. */
+  trouble?: { id: string; reason: string } | undefined;
   /** That of `UndoState`, so that Undo takes the mark back too. */
   serial: number;
 }
@@ -126,7 +124,7 @@ export function notePart<Table extends 'ends' | 'runs' | 'verdicts'>(
 export function supersede(ids: readonly string[]): void {
   for (const [id, end] of Object.entries(useSheet.getState().ends))
     if (end?.deployed?.some((one) => ids.includes(one)))
-      notePart('ends', id, { ...end, deployed: end.deployed.filter((one) => !ids.includes(one)), isSuperseded: true });
+      notePart('ends', id, { ...end, deployed: end.deployed.filter((one) => !ids.includes(one)) });
 }
 
 useSheet.subscribe((state, before) => {
