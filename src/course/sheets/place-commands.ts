@@ -47,6 +47,7 @@ export class Placement {
   readonly #addresses: string[] = [];
   #hasMachines: boolean;
   readonly #isLaptop: boolean;
+  readonly #hasFormat1Parts: boolean;
   #leader: string;
   /** The terminal in which the swarm was created. */
   #formedFrom: string | undefined;
@@ -56,7 +57,8 @@ export class Placement {
   #containerHost: string | undefined;
   #askedRole: Role = 'Worker';
 
-  constructor(listings: readonly Listing[], setup: Setup, tokens: ReadonlyMap<string, Role>) {
+  constructor(listings: readonly Listing[], setup: Setup, tokens: ReadonlyMap<string, Role>, hasFormat1Parts = false) {
+    this.#hasFormat1Parts = hasFormat1Parts;
     this.hosts = [...setup.hosts];
     this.#tokens = tokens;
     this.#isLaptop = setup.start === 'laptop';
@@ -155,7 +157,7 @@ export class Placement {
     if (daemon !== stretch.host && needsManager(command) && this.#members.get(daemon) === 'Worker' && !showsRefusal)
       return this.#redirected(stretch, this.#leader, t`Added, because the next command needs a manager.`);
     const advertised = this.#known(ADVERTISED_MACHINE.exec(command)?.[1]);
-    if (advertised && isInit(command) && daemon === LAPTOP.name) {
+    if (advertised && isInit(command) && daemon === LAPTOP.name && !this.#hasFormat1Parts) {
       this.daemons.set(command, advertised);
       this.#follow(command, advertised);
       return this.#redirected(stretch, advertised, t`Added, because the next command is meant for this machine.`);

@@ -37,7 +37,7 @@ export function readSheet(document: SheetDocument): Sheet {
   const tokens = tokenRoles(stretches);
   if (!document.hasFormat1Parts) correctHostTypos(stretches);
   const guess = guessSetup(steps, Math.max(...pages.map(({ terminals }) => terminals)), document.hasFormat1Parts);
-  const { hosts, home, roles, managers, daemons } = new Placement(steps, guess, tokens);
+  const { hosts, home, roles, managers, daemons } = new Placement(steps, guess, tokens, document.hasFormat1Parts);
 
   const setup =
     document.setup ?? (document.begun ? continuedSetup(document.begun, hosts) : { start: guess.start, hosts });
