@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { seriousFindings } from './support/axe.ts';
 import { HomeworkPage } from './support/homework-page.ts';
-import { openFile } from './support/open.ts';
+import { chooseIn, openFile } from './support/open.ts';
 import { type SwarmPage, test, waitForAutosave } from './support/swarm-page.ts';
 
 const savedFile = (name: string): URL => new URL(`../src/testing/testdata/saved-results/${name}`, import.meta.url);
@@ -278,8 +278,7 @@ test.describe('?lesson=URL', () => {
       await expect(dialog(page, 'The link could not be opened').getByRole('alert')).toContainText(cause);
     }
     await button(page, 'Open a file or My work').click();
-    await expect(button(page, 'Choose files')).toBeVisible();
-    await openFile(page, { name: 'a.md', text: LESSON }, 'Do it as an assignment');
+    await chooseIn(dialog(page, 'Open'), 'Choose files', { name: 'a.md', text: LESSON }, 'Do it as an assignment');
     await expect(dialog(page, 'From afar')).toBeVisible();
     expect(page.url()).not.toContain('lesson=');
     // The browser logs the requests that failed.

@@ -17,9 +17,9 @@ export async function showOpen(page: Page): Promise<Locator> {
 
 type GivenFile = string | { name: string; text: string };
 
-async function choose(page: Page, button: string, file: GivenFile, answer?: string): Promise<void> {
-  const dialog = await showOpen(page);
-  const chooser = page.waitForEvent('filechooser');
+/** `dialog` is the Open dialog, on its first page. */
+export async function chooseIn(dialog: Locator, button: string, file: GivenFile, answer?: string): Promise<void> {
+  const chooser = dialog.page().waitForEvent('filechooser');
   await dialog.getByRole('button', { name: button }).click();
   await (await chooser).setFiles(
     typeof file === 'string' ? file : { name: file.name, mimeType: 'text/plain', buffer: Buffer.from(file.text) },
@@ -28,11 +28,11 @@ async function choose(page: Page, button: string, file: GivenFile, answer?: stri
 }
 
 /** A string is a path. `answer` is pressed when the dialog asks what the file is for. */
-export const openFile = (page: Page, file: GivenFile, answer?: string): Promise<void> =>
-  choose(page, 'Choose files', file, answer);
+export const openFile = async (page: Page, file: GivenFile, answer?: string): Promise<void> =>
+  chooseIn(await showOpen(page), 'Choose files', file, answer);
 
-export const openFolder = (page: Page, path: string, answer?: string): Promise<void> =>
-  choose(page, 'Choose a folder', path, answer);
+export const openFolder = async (page: Page, path: string, answer?: string): Promise<void> =>
+  chooseIn(await showOpen(page), 'Choose a folder', path, answer);
 
 export async function openText(page: Page, text: string): Promise<void> {
   const dialog = await showOpen(page);
