@@ -8,8 +8,18 @@ import type { AutosaveBatch, AutosaveHead, StoredEntry } from './autosave-entry.
 const NAME = 'swarmscope';
 const VERSION = 1;
 
-/** A browser may never answer the request for its database, and commands must not wait for ever. */
+/**
+ * A browser may never answer the request for its database, or never begin a transaction that waits behind another
+ * page's. Commands must not wait for ever.
+ */
 const PATIENCE_MS = 10_000;
+const STORES = ['heads', 'batches'];
+
+class NoAnswer extends Error {
+  constructor() {
+    super(t`its storage does not answer`);
+  }
+}
 
 export interface EntryUpdate {
   head: AutosaveHead;
@@ -34,6 +44,7 @@ const batchesOf = (id: string): IDBKeyRange => IDBKeyRange.bound([id, 0], [id, N
 
 export class IndexedStore implements AutosaveStore {
   #connection: Promise<IDBDatabase> | null = null;
+  #isBlocked = false;
 
   async usesFallback(): Promise<boolean> {
     return (await this.#connect()).name !== NAME;
@@ -76,12 +87,30 @@ export class IndexedStore implements AutosaveStore {
     const connection = this.#connect();
     const database = await connection;
     try {
-      return await transact(database, mode, work);
+      return await this.#unlessBlocked(database, mode, work);
     } catch (error) {
-      if (isNamed(error, 'QuotaExceededError')) throw error;
+      if (error instanceof NoAnswer || isNamed(error, 'QuotaExceededError')) throw error;
       database.close();
       if (this.#connection === connection) this.#connection = null;
-      return transact(await this.#connect(), mode, work);
+      return this.#unlessBlocked(await this.#connect(), mode, work);
+    }
+  }
+
+  /** After a transaction has missed its deadline, others fail at once until one that changes nothing gets its turn. */
+  async #unlessBlocked<Result>(database: IDBDatabase, mode: IDBTransactionMode, work: Work<Result>): Promise<Result> {
+    if (this.#isBlocked) throw new NoAnswer();
+    try {
+      return await transact(database, mode, work);
+    } catch (error) {
+      if (error instanceof NoAnswer && !this.#isBlocked) {
+        const probe = database.transaction(STORES, mode);
+        this.#isBlocked = true;
+        probe.objectStore('heads').getKey('');
+        probe.oncomplete = probe.onabort = () => {
+          this.#isBlocked = false;
+        };
+      }
+      throw error;
     }
   }
 
@@ -91,7 +120,7 @@ export class IndexedStore implements AutosaveStore {
       let isLate = false;
       const deadline = setTimeout(() => {
         isLate = true;
-        reject(new Error(t`its storage does not answer`));
+        reject(new NoAnswer());
       }, PATIENCE_MS);
       const onOpen = (database: IDBDatabase): void => {
         if (isLate) this.#connection = Promise.resolve(database);
@@ -133,8 +162,12 @@ function open(name: string): Promise<IDBDatabase> {
 /** Resolves when the transaction has committed. If `work` throws, none of its writes count. */
 function transact<Result>(database: IDBDatabase, mode: IDBTransactionMode, work: Work<Result>): Promise<Result> {
   return new Promise((resolve, reject) => {
-    const transaction = database.transaction(['heads', 'batches'], mode);
-    const result = work(transaction.objectStore('heads'), transaction.objectStore('batches'));
+    const transaction = database.transaction(STORES, mode);
+    const heads = transaction.objectStore('heads');
+    // The deadline is for its beginning, because a large entry takes its time.
+    const result = Promise.all([inTime(heads.getKey('')), work(heads, transaction.objectStore('batches'))]).then(
+      ([, value]) => value,
+    );
     transaction.oncomplete = () => resolve(result);
     transaction.onabort = () => reject(transaction.error ?? new Error('the store gave up'));
     result
@@ -144,6 +177,15 @@ function transact<Result>(database: IDBDatabase, mode: IDBTransactionMode, work:
       })
       // Aborting throws if the browser has done so already.
       .catch(reject);
+  });
+}
+
+function inTime(request: IDBRequest): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const deadline = setTimeout(() => reject(new NoAnswer()), PATIENCE_MS);
+    void answer(request)
+      .then(resolve, reject)
+      .finally(() => clearTimeout(deadline));
   });
 }
 
