@@ -192,6 +192,8 @@ test('a service that cannot start takes its tick away, and a chosen name removes
   await openLinked(swarm, lab('docker service create -d --name db postgres', 'docker service rm old'));
   const [create, remove] = await cards(page).all();
   await press(swarm, create);
+  const { tasks } = await swarm.advanceUntil('a task', ({ tasks }) => tasks.length > 0).then(() => swarm.snapshot());
+  const createdAt = Math.min(...tasks.map((task) => task.createdAt));
   await swarm.advance(30);
   await expect(create).toContainText('The service db does not start');
   await expect(ticks(create)).toBeHidden();
@@ -201,6 +203,10 @@ test('a service that cannot start takes its tick away, and a chosen name removes
   expect((await swarm.snapshot()).services).toHaveLength(1);
   await press(swarm, remove);
   await expect(ticks(remove)).toBeVisible();
+  await expect(ticks(create)).toBeHidden();
+  // Before its first failure, the service looks as if it had recovered.
+  for (const moment of [createdAt / 1e6 + 0.1, 'now'])
+    await page.evaluate((at) => swarmscope.time.look(at).then(swarmscope.painted), moment);
   await expect(ticks(create)).toBeHidden();
 });
 

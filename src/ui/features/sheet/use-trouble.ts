@@ -5,7 +5,7 @@ import { exists, troubleAmong } from '../../../course/sheets/running/aftermath.t
 import type { Part } from '../../../course/sheets/sheet.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import { notePart, type PartEnd, useSheet } from '../../player/sheet/sheet-store.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
 
 export type ShownTrouble = { id: string; reason: string } & Partial<Lack>;
 
@@ -23,6 +23,7 @@ export function useTrouble({ id, text }: Part, end: PartEnd | undefined): ShownT
     }),
   );
   useEffect(() => {
+    if (isPast(useCluster.getState())) return;
     if (!end || end !== useSheet.getState().ends[id] || shown.reason === (earlier?.reason ?? '')) return;
     notePart('ends', id, { ...end, trouble: shown.reason ? { id: shown.id, reason: shown.reason } : undefined });
   }, [id, end, shown, earlier]);
