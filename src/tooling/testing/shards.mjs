@@ -1,4 +1,4 @@
-// The parts of `npm run test:long`. Each takes at most 20 minutes on 2 cores. `.github/workflows/long.yml` lists their names.
+// The parts of `npm run test:long`. Each should take at most 20 minutes on 2 cores. `.github/workflows/long.yml` lists their names.
 import { allBut } from './selection.mjs';
 
 /** @typedef {{ runner: 'unit' | 'browser', args: string[] }} Shard */

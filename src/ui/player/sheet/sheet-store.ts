@@ -120,7 +120,7 @@ export function notePart<Table extends 'ends' | 'runs' | 'verdicts'>(
   useSheet.setState((state) => ({ [table]: { ...state[table], [id]: row } }));
 }
 
-/** What becomes of these services is from now on the doing of the command that changes them. */
+/** Removes these services from the earlier parts, so that a later command's failure does not cost them their ticks. */
 export function supersede(ids: readonly string[]): void {
   for (const [id, end] of Object.entries(useSheet.getState().ends))
     if (end?.deployed?.some((one) => ids.includes(one)))
