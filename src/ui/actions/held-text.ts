@@ -2,17 +2,15 @@
 
 import { useActivity } from '../state/activity/activity.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { useDialog } from '../state/dialog.ts';
 import { isLoadingCluster, isReplacingCluster } from '../state/worker-client.ts';
-import { isDialogOpen } from './dialog-typing.ts';
+import { isLoadingDialog } from './dialog-typing.ts';
 
 /** `failed`: the cluster that the text waited for has not come. `replayed`: it was typed over a cluster that saved work was to replace. */
 export type HoldOutcome = 'ready' | 'failed' | 'replayed';
 
 let held = '';
 let wasReplacing = false;
-
-const isLoadingDialog = (): boolean => useDialog.getState().dialog !== null && !isDialogOpen();
+let frame = 0;
 
 const isLoading = (): boolean => isLoadingCluster() || isLoadingDialog() || useActivity.getState().hidesCluster;
 
@@ -20,6 +18,13 @@ export const isHoldingText = (): boolean => held !== '';
 
 /** Later keys wait behind the held ones, to keep their order. */
 export const mustHoldText = (): boolean => isHoldingText() || isLoading();
+
+/** Forgets the text of a dialog that was cancelled. Text that still waits for a cluster stays. */
+export function dropHeldText(): void {
+  if (isLoading()) return;
+  held = '';
+  cancelAnimationFrame(frame);
+}
 
 /** `deliver` gets the whole text once. */
 export function holdText(text: string, deliver: (text: string, outcome: HoldOutcome) => void): void {
@@ -30,10 +35,13 @@ export function holdText(text: string, deliver: (text: string, outcome: HoldOutc
   const replaced = isLoadingCluster() ? useCluster.getState().sessionNumber : null;
   let wasLoading = true;
   // One more frame lets the page close the dialog and show the new terminal.
-  requestAnimationFrame(function check() {
+  frame = requestAnimationFrame(function check() {
     const isReady = !wasLoading && !isLoading();
     wasLoading = isLoading();
-    if (!isReady) return void requestAnimationFrame(check);
+    if (!isReady) {
+      frame = requestAnimationFrame(check);
+      return;
+    }
     const whole = held;
     held = '';
     const hasFailed = useCluster.getState().sessionNumber === replaced;

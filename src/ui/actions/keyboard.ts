@@ -8,12 +8,13 @@ import { retrying } from '../../lib/retry.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { openDialog } from '../state/dialog.ts';
+import { closeDialog, openDialog, useDialog } from '../state/dialog.ts';
 import { showTerminal } from '../state/dock.ts';
 import { closeDrawing, useDrawings } from '../state/drawings.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { isFollowing } from '../state/followed.ts';
 import { useGuide } from '../state/guide.ts';
+import { useOpening } from '../state/opening.ts';
 import { clearPreview } from '../state/preview-state.ts';
 import { stopTyping, useProjectedTerminal } from '../state/projected-terminal.ts';
 import { containerWithId, machineNamed, splitRef, taskWithId } from '../state/rows.ts';
@@ -23,7 +24,9 @@ import { requestTerminalFocus } from '../state/terminal-sessions.ts';
 import { toggleTool, useTools } from '../state/tools.ts';
 import { viewIds, viewName } from '../state/views.ts';
 import { addBookmark } from './bookmarks.ts';
+import { isLoadingDialog } from './dialog-typing.ts';
 import { stopFollowing } from './follow-request.ts';
+import { dropHeldText } from './held-text.ts';
 import { changeSpeed, lookAt, stepToNextEvent, togglePlaying } from './time-control.ts';
 import { hasTerminal, isUnmodified, listenToTyping, TEXT_FIELDS } from './typing.ts';
 import { reverse } from './undo.ts';
@@ -153,6 +156,17 @@ function undoDirection({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEven
   return key.toLowerCase() === 'y' && ctrlKey ? 'redo' : null;
 }
 
+/** Escape belongs to a dialog even before that shows. One that reports a failure or opens a link has to be seen first. */
+function cancelLoadingDialog(event: KeyboardEvent): void {
+  if (event.key !== 'Escape' || !isLoadingDialog()) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  const { dialog, failure } = useDialog.getState();
+  if (failure || dialog === 'assignment-link' || (dialog === 'share' && useOpening.getState().sessionFailure)) return;
+  closeDialog();
+  dropHeldText();
+}
+
 /** Listens on the whole page. Returns a function that stops listening. */
 export function listenToKeys(): () => void {
   const onKeyDown = (event: KeyboardEvent) => {
@@ -181,6 +195,7 @@ export function listenToKeys(): () => void {
   };
   void firstPaint.then(fetchActions);
   const listening = new AbortController();
+  addEventListener('keydown', cancelLoadingDialog, { capture: true, signal: listening.signal });
   listenToTyping(listening.signal);
   document.addEventListener('keydown', onKeyDown, { signal: listening.signal });
   return () => listening.abort();

@@ -14,9 +14,9 @@ export function Dialog(props: { title: string; onClose?: () => void; children: R
       aria-labelledby={titleId}
       data-closable={onClose ? '' : undefined}
       onCancel={(event) => {
+        // A dismissed file chooser sends this event too, as does a dialog that was opened from this one.
+        if (event.target !== ref.current) return;
         event.preventDefault();
-        // React would pass the event on to a dialog that this one was opened from.
-        event.stopPropagation();
         onClose?.();
       }}
       onClick={(event) => {
