@@ -5,13 +5,19 @@ import { join } from 'node:path';
 import { preview } from 'vite';
 import { freePort } from './browser.ts';
 import { startFirefox } from './firefox.ts';
+import { checkLeftPage } from './left-page.ts';
 import { checkMainJob } from './main-job.ts';
 import { checkTranslatedPage } from './translated-page.ts';
 import { startWebKit } from './webkit.ts';
 
 const BROWSERS = [
   { name: 'firefox', start: startFirefox, checks: [checkMainJob, checkTranslatedPage], packages: 'firefox-esr' },
-  { name: 'webkit', start: startWebKit, checks: [checkMainJob], packages: 'webkit2gtk-driver xvfb xauth' },
+  {
+    name: 'webkit',
+    start: startWebKit,
+    checks: [checkMainJob, checkLeftPage],
+    packages: 'webkit2gtk-driver xvfb xauth',
+  },
 ];
 const PICTURES = join('test-results', 'browsers');
 /** The build must work below a path that it does not know. */

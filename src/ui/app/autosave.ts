@@ -12,7 +12,8 @@ import { useCluster } from '../state/cluster-store.ts';
 import { storeUntil } from '../state/first-paint.ts';
 import { useOpening } from '../state/opening.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
-import { call, onCommandRun, onMessage, send } from '../state/worker-client.ts';
+import { hasUnsavedWork, protectWork } from '../state/unsaved-work.ts';
+import { call, onCommandRun, onMessage, send, type WorkerConnection } from '../state/worker-client.ts';
 import { reportAuthorship } from './activities/authorship.ts';
 
 /** The entry that the worker has written last, and the time of the user's last action in it in this tab. */
@@ -21,7 +22,8 @@ let lastSent = '';
 let remembered = '';
 
 /** Called once, before the page connects to the worker. Saving begins with the first cluster, so that no input comes before it. */
-export async function startAutosave(): Promise<void> {
+export async function startAutosave(link: WorkerConnection): Promise<void> {
+  if (link instanceof Worker) endWhenCached(link);
   reportAuthorship();
   onMessage('kept', ({ id, actedAt, hasUnsaved }) => {
     written = { id, actedAt };
@@ -36,12 +38,22 @@ export async function startAutosave(): Promise<void> {
   update();
   const { kept: isSaved, besideNewer } = await call({ call: 'keep' });
   if (!isSaved) return;
-  addEventListener('beforeunload', (event) => {
-    send({ type: 'save-now' });
-    if (useOpening.getState().saveFailure) event.preventDefault();
-  });
+  addEventListener('beforeunload', () => send({ type: 'save-now' }));
+  protectWork(() => useOpening.getState().saveFailure !== null);
   onCommandRun(() => void askForPersistentStorage());
   if (besideNewer) useOpening.setState({ autosaveNotice: { is: 'beside newer' } });
+}
+
+/**
+ * WebKit's back-forward cache freezes a worker even in the middle of a transaction, which then blocks the storage for all
+ * other pages. So the worker ends, and Back restores the autosave, unless that would lose work.
+ */
+function endWhenCached(worker: Worker): void {
+  addEventListener('pagehide', ({ persisted }) => {
+    if (!persisted || hasUnsavedWork()) return;
+    worker.terminate();
+    addEventListener('pageshow', () => location.reload());
+  });
 }
 
 /** Only the activity whose cluster is shown may say what is saved with it. */

@@ -62,7 +62,7 @@ export function startPage(): void {
   if (!isComparisonFrame()) applyRequestedView(location.search);
   // The call fails only if the simulation has crashed, which has its own dialog.
   if (!isComparisonFrame() && isAutosaved())
-    startAutosave().catch((error) => console.debug('Autosave did not start:', error));
+    startAutosave(link).catch((error) => console.debug('Autosave did not start:', error));
   const first = cluster === 'recorded' && readFirstSnapshot();
   if (first) showFirstSnapshot(first);
   if (cluster === 'recorded') loadCluster();

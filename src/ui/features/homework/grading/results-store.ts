@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
 import type { GradedResult, MarkingScheme, RejectedFile } from '../../../../course/grading/roster.ts';
+import { protectWork } from '../../../state/unsaved-work.ts';
 import type { Sorting } from './roster-order.ts';
 
 export interface ResultFile {
@@ -53,6 +54,4 @@ export const noClass: ClassResults = {
 export const useClassResults = create<ClassResults>()(() => noClass);
 
 // The results are never stored, so Reload and a Back that leaves the site ask first.
-globalThis.addEventListener?.('beforeunload', (event) => {
-  if (useClassResults.getState().results.length > 0) event.preventDefault();
-});
+protectWork(() => useClassResults.getState().results.length > 0);

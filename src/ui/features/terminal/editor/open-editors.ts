@@ -9,6 +9,7 @@ import type { EditorAnswer, EditorDocument, EditorQuestion } from '../../../../p
 import { useClusterOwner } from '../../../state/cluster-owner.ts';
 import { showTab, useDock } from '../../../state/dock.ts';
 import { requestTerminalFocus } from '../../../state/terminal-sessions.ts';
+import { protectWork } from '../../../state/unsaved-work.ts';
 import { call, onMessage, send } from '../../../state/worker-client.ts';
 
 /** The editor's immutable text. It becomes a string only when one is needed. */
@@ -47,9 +48,9 @@ export function startEditors(): void {
     useEditors.setState({ documents: [...documents, { ...message.document, student }] });
     showTab('editor');
   });
-  addEventListener('beforeunload', (event) => {
+  protectWork(() => {
     const { modified, rescued } = useEditors.getState();
-    if (modified.size > 0 || rescued.length > 0) event.preventDefault();
+    return modified.size > 0 || rescued.length > 0;
   });
 }
 
