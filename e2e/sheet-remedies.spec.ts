@@ -253,3 +253,38 @@ test('a placeholder below a line of HTML is asked for @long', async ({ swarm }) 
   await press(swarm, cards(swarm.page));
   await expect(swarm.page.getByLabel('Value for <target>')).toBeFocused();
 });
+
+test('an editor earns its tick only by saving @long', async ({ swarm, page }) => {
+  await openLinked(swarm, lab('nano notes.txt'));
+  const editor = page.locator('.cm-content');
+  await button(cards(page), 'Run').click();
+  await editor.click();
+  await page.keyboard.press('Control+x');
+  await expect(cards(page)).toContainText('was closed without saving');
+  await expect(ticks(page)).toBeHidden();
+
+  await button(cards(page), 'Run').click();
+  await editor.click();
+  await page.keyboard.type('a');
+  await page.keyboard.press('Control+s');
+  await expect(page.getByText(/Wrote 1 line/)).toBeVisible();
+  await page.keyboard.press('Control+x');
+  await expect(ticks(page)).toBeVisible();
+});
+
+test('a mistyped network of an update can be replaced by one of this swarm @long', async ({ swarm, page }) => {
+  await openLinked(
+    swarm,
+    lab(
+      'docker network create -d overlay backend\ndocker service create --name web nginx',
+      'docker service update --network-add bakend web',
+      'docker service update --network-rm=bakend web',
+    ),
+  );
+  const [create, add, remove] = await cards(page).all();
+  for (const card of [create, add]) await press(swarm, card);
+  await expect(button(add, 'backend')).toBeVisible();
+  await press(swarm, add, 'backend');
+  await expect(ticks(add)).toBeVisible();
+  await expect(remove).toContainText('--network-rm=backend');
+});

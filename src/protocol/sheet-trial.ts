@@ -60,4 +60,6 @@ export interface CommandTrace {
   unset: { name: string; elsewhere: string[] }[];
   /** The beginning of the file that it has downloaded. */
   downloaded: string;
+  /** It has opened an editor that saved nothing. */
+  isUnsaved: boolean;
 }

@@ -19,7 +19,7 @@ export function chosenValue(place: Place): Found | null {
 function isAt(kind: Kind, { written, before, command }: Place): boolean {
   if (kind === 'variable' || written.startsWith('$')) return kind === 'variable' && written.startsWith('$');
   if (kind === 'address') return command !== '' && (BEFORE_TARGET.test(before) || before.endsWith('@'));
-  if (kind === 'network' && /--net(work)?[ =]$/.test(before)) return true;
+  if (kind === 'network' && /--net(work(-add|-rm)?)?[ =]$/.test(before)) return true;
   if (kind === 'node' && /docker-machine \w+ (\S+ )*$/.test(before)) return true;
   const expected = objectKindAfter(before, written);
   return expected === kind || expected === 'any';

@@ -25,5 +25,6 @@ export function traceOf(terminals: TerminalSessions, terminal: HostTerminal, lin
     directory: own?.cwd ?? '',
     unset,
     downloaded: (download && terminal.read(download.path)?.slice(0, DOWNLOAD_BEGINNING)) ?? '',
+    isUnsaved: terminal.isEditUnsaved,
   };
 }

@@ -93,6 +93,7 @@ export class HostTerminal {
   #lastLine = '';
   #typedOutput = '';
   #typedEnd: CommandEnd | undefined;
+  #isEditUnsaved = false;
 
   constructor(
     host: string,
@@ -193,7 +194,24 @@ export class HostTerminal {
     return this.#typedOutput;
   }
 
-  /** Undefined while that command runs. */
+  /** Whether the last command has opened an editor that saved nothing. */
+  get isEditUnsaved(): boolean {
+    return this.#isEditUnsaved;
+  }
+
+  #watchSaving(text: EditedText): EditedText {
+    this.#isEditUnsaved = !text.readOnly;
+    return {
+      ...text,
+      answer: (question) => {
+        const answer = text.answer(question);
+        if (answer.ask === 'save' && answer.failure === null) this.#isEditUnsaved = false;
+        return answer;
+      },
+    };
+  }
+
+  /** Undefined while the command that the page has typed runs. */
   get typedEnd(): CommandEnd | undefined {
     return this.#typedEnd;
   }
@@ -316,13 +334,15 @@ export class HostTerminal {
       const index = this.#typed.indexOf(source);
       this.#awaited = this.#typed.splice(0, index + 1).at(-1);
       if (this.#awaited !== undefined) this.#typedOutput = '';
+      this.#isEditUnsaved = false;
       this.#context.onCommand?.(this.host, source);
     };
     this.#session.onDiscard = (commands) => {
       this.#typed = [];
       this.#refuse(commands);
     };
-    this.#session.openEditor = this.#context.edit?.bind(null, this.host);
+    const { edit } = this.#context;
+    this.#session.openEditor = edit && ((text, signal) => edit(this.host, this.#watchSaving(text), signal));
     this.#draft = '';
     this.#session.onLine = (line) => {
       this.#draft = line ?? '';

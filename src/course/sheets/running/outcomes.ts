@@ -100,6 +100,7 @@ export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, 
       outcome: 'needs-user',
       reason: t`${command} runs in the background. See in the terminal whether it works.`,
     };
+  if (trace.isUnsaved) return { outcome: 'needs-user', reason: t`${command} was closed without saving.` };
   const [joined, shown] = [lines.join('\n'), printed.text].map((text) => /joined a swarm as a (\w+)/.exec(text)?.[1]);
   if (printed.isOwn && joined && shown && joined !== shown)
     return {
