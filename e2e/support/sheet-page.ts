@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import type { SwarmPage } from './swarm-page.ts';
 
 export const fenced = (text: string): string => `\n\`\`\`bash\n${text}\n\`\`\`\n`;
+export const lab = (...blocks: string[]): string => `# Lab\n${blocks.map(fenced).join('')}`;
 export const button = (within: Page | Locator, name: string | RegExp): Locator =>
   within.getByRole('button', { name, exact: true });
 export const sheet = (page: Page): Locator => page.getByRole('region', { name: 'Lab sheet' });

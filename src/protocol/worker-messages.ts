@@ -219,6 +219,8 @@ interface Calls {
   'try-sheet'(call: { run: string; document: object }): { isComplete: boolean };
   /** Writes a text file, with its folders and a final newline. The path is relative to the directory of the host's terminal. */
   'save-file'(call: { host: string; path: string; text: string }): { failure: string | null };
+  /** Reads a file by the same kind of path. `text` is null if there is none. */
+  'read-file'(call: { host: string; path: string }): { text: string | null };
   /** As `save-file`, but leaves the files alone that the host has. */
   'supply-files'(call: { host: string; files: Readonly<Record<string, string>> }): { written: number };
   /** `command` is the last one that the page has typed on the host. */

@@ -257,6 +257,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   rehearse: { actions: v.array(text), checks: v.array(v.looseObject({})) },
   playtest: { run: v.string(), file: v.string() },
   'try-sheet': { run: v.string(), document: v.looseObject({}) },
+  'read-file': { host: text, path: v.string() },
   'save-file': { host: text, path: v.string(), text: v.string() },
   'supply-files': { host: text, files: v.record(v.string(), v.string()) },
   'trace-command': { host: text, command: v.string() },

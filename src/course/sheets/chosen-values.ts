@@ -16,6 +16,21 @@ export function chosenValue(place: Place): Found | null {
   return kind ? { key: keyOf({ kind, name }), value: null, choices: choicesFor(kind, place) } : null;
 }
 
+/** Returns the keys of the chosen values whose own names the swarm has by now. A command must then mean the real thing. */
+export function needlessChoices(
+  values: Place['values'],
+  { machines, services, networks = [] }: Place['snapshot'],
+): string[] {
+  return [
+    ...machines.map(({ name }) => keyOf({ kind: 'node', name })),
+    ...networks.map(({ name }) => keyOf({ kind: 'network', name })),
+    ...services.flatMap(({ name, stack = '' }) => [
+      keyOf({ kind: 'service', name }),
+      keyOf({ kind: 'stack', name: stack }),
+    ]),
+  ].filter((key) => Object.hasOwn(values, key));
+}
+
 function isAt(kind: Kind, { written, before, command }: Place): boolean {
   if (kind === 'variable' || written.startsWith('$')) return kind === 'variable' && written.startsWith('$');
   if (kind === 'address') return command !== '' && (BEFORE_TARGET.test(before) || before.endsWith('@'));

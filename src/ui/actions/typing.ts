@@ -165,6 +165,8 @@ function redirect(event: KeyboardEvent): boolean {
   const editor = document.querySelector<HTMLElement>('#terminal .cm-content');
   if (editor?.checkVisibility()) {
     editor.focus();
+    // vi must see the key itself, which may be a command and not text.
+    if (!editor.dispatchEvent(new KeyboardEvent('keydown', event))) event.preventDefault();
     return true;
   }
   closeOverlay();

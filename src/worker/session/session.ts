@@ -390,6 +390,7 @@ export class Session {
     'replay-challenge': async (call) => (await loadChallenges()).replay(this.#context, call),
     playtest: async (call) => (await loadPlaytests()).play(this.#platform, call),
     'try-sheet': async (call) => (await loadPlaytests()).trySheet(this.#context, call),
+    'read-file': async (call) => (await loadSheetCalls()).readFile(this.#loaded, call),
     'save-file': async (call) => (await loadSheetCalls()).saveFile(this.#loaded, call),
     'supply-files': async (call) => (await loadSheetCalls()).supplyFiles(this.#loaded, call),
     'trace-command': async (call) => (await loadSheetCalls()).traceCommand(this.#loaded, call),

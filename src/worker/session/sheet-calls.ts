@@ -13,6 +13,13 @@ async function openTerminal(loaded: LoadedWorld, host: string): Promise<HostTerm
   return loaded.terminals?.open(host) ?? null;
 }
 
+export async function readFile(
+  loaded: LoadedWorld,
+  { host, path }: PageCall<'read-file'>,
+): Promise<AnswerOf<'read-file'>> {
+  return { text: (await openTerminal(loaded, host))?.read(path) ?? null };
+}
+
 export async function saveFile(
   loaded: LoadedWorld,
   { host, path, text }: PageCall<'save-file'>,

@@ -1,5 +1,6 @@
 /** Plays a lab sheet in the terminals of a cluster of its own, as its buttons would. */
 import { t } from '@lingui/core/macro';
+import { needlessChoices } from '../../course/sheets/chosen-values.ts';
 import { commandsOf } from '../../course/sheets/commands.ts';
 import { filledText, fillIn } from '../../course/sheets/fill-in.ts';
 import { readSheet } from '../../course/sheets/read-sheet.ts';
@@ -137,6 +138,7 @@ export class SheetPlayer {
         reason: t`${host} is powered off. Start it to get a prompt.`,
         lack: { kind: 'power', name: host },
       };
+    for (const key of needlessChoices(this.#values, this.sandbox.world.snapshot())) delete this.#values[key];
     const pieces = this.fill(written, host);
     const line = filledText(pieces);
     if (line === null) return missingValue(pieces);

@@ -12,6 +12,8 @@ const DETACHES = /\b(run|up)\b.* (-[a-z]*d[a-z]*|--detach)\b/s;
 const ROLLS_BACK = /service rollback|--rollback(?![\w-])/;
 /** Whatever fails later than this, in microseconds, had started. */
 const STARTING_TIME = 60e6;
+/** This includes the restart delay and the pull of the image. */
+const SHORT_LIFE = 15e6;
 /** The exit codes after `docker stop` and `docker kill`. */
 const SIGNALLED = [137, 143];
 
@@ -44,12 +46,16 @@ export interface Trouble {
 
 /** `ids` are those that the commands in `text` have deployed. */
 export function troubleAmong(ids: readonly string[], text: string, cluster: Cluster): Trouble | undefined {
-  for (const { id, name, running, desired, updateStatus } of cluster.services.filter((one) => ids.includes(one.id))) {
+  for (const { id, name, mode, running, desired, updateStatus } of cluster.services.filter((one) =>
+    ids.includes(one.id),
+  )) {
     const service = code(name);
     const state = updateStatus?.state ?? '';
     if (state.startsWith('rollback') && !ROLLS_BACK.test(text))
       return { id, reason: () => t`The update of ${service} has failed, and was rolled back.` };
     const failed = running < desired || state.endsWith('paused') ? failedStart(cluster.tasks, id) : undefined;
+    if (!failed && running === 0 && desired > 0 && !mode.endsWith('job') && keepsEnding(cluster.tasks, id))
+      return { id, reason: () => t`The tasks of ${service} end at once, and Swarm keeps replacing them.` };
     if (!failed) continue;
     const reason = (error = failed.err): string => {
       const message = code(error);
@@ -74,6 +80,17 @@ function failedStart(tasks: readonly TaskView[], service: string): TaskView | un
   if (!latest || SIGNALLED.includes(latest.exitCode ?? 0))
     return latest?.err.includes('unhealthy') ? latest : undefined;
   return latest.state !== 'failed' || latest.since - latest.createdAt < STARTING_TIME ? latest : undefined;
+}
+
+/** A task has ended by itself without an error, and so has the one that replaced it. */
+function keepsEnding(tasks: readonly TaskView[], service: string): boolean {
+  const places = tasks
+    .filter(
+      ({ serviceId, state, since, createdAt }) =>
+        serviceId === service && state === 'complete' && since - createdAt < SHORT_LIFE,
+    )
+    .map(({ slot, machine }) => slot || machine);
+  return new Set(places).size < places.length;
 }
 
 const hasExitedAtOnce = ({ state, exitCode, startedAt, finishedAt }: ContainerView): boolean =>

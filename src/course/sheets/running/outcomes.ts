@@ -61,7 +61,9 @@ export function printedFor({ parts }: Sheet, part: Part, index: number): Printed
 const ERROR = /error|requires|needs|unknown|invalid|no such|not found|fail/i;
 /** A pipeline or a loop succeeds although one of its commands has printed this. */
 const HIDDEN_ERROR =
-  /^(Error response from daemon|Error: |docker: |curl: \(\d+\)|no such (service|task)|Nothing found in stack|bash: .*not found|[\w ]+: .*No such file or directory)/;
+  /^(([\w.-]+: )?Error response from daemon|Error: |docker: |curl: \(\d+\)|no such (service|task)|Nothing found in stack|bash: .*not found|[\w ]+: .*No such file or directory)/;
+/** `curl -s` hides its error, and a pipe its exit status. */
+const SHOWS_ANSWER = /^curl [^>|]*\| ?(head|tail|cat|jq)\b[^>|]*$/;
 const TOLERATES_ERRORS = /\blogs\b|journalctl|\|\|/;
 const HTTP_ERROR =
   /\b(40[34] (Forbidden|Not Found|page not found)|50\d (Internal Server|Bad Gateway|Service |Gateway Time))/i;
@@ -100,6 +102,8 @@ export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, 
       outcome: 'needs-user',
       reason: t`${command} runs in the background. See in the terminal whether it works.`,
     };
+  if (lines.length === 0 && SHOWS_ANSWER.test(flat))
+    return { outcome: 'needs-user', reason: t`${command} has printed nothing, so the request may have failed.` };
   if (trace.isUnsaved) return { outcome: 'needs-user', reason: t`${command} was closed without saving.` };
   const [joined, shown] = [lines.join('\n'), printed.text].map((text) => /joined a swarm as a (\w+)/.exec(text)?.[1]);
   if (printed.isOwn && joined && shown && joined !== shown)

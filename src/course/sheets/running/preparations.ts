@@ -21,7 +21,7 @@ export interface Situation {
   /** The command that has failed, as the sheet has it, and the host of its terminal. */
   command: string;
   host: string;
-  snapshot: Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'cluster'>;
+  snapshot: Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'networks' | 'cluster'>;
 }
 
 /** A manager marks a node as down after three heartbeats. */
@@ -34,7 +34,7 @@ const on = (host: string, ...commands: string[]): Preparation['steps'] =>
   commands.map((command) => ({ host, command }));
 
 export function preparationFor({ kind, name }: Lack, situation: Situation): Preparation | undefined {
-  const { machines, nodes, services, cluster } = situation.snapshot;
+  const { machines, nodes, services, networks, cluster } = situation.snapshot;
   const daemon = daemonOf(situation);
   const manager = machines.find(({ isLeader }) => isLeader);
   if (!daemon) return undefined;
@@ -74,11 +74,14 @@ export function preparationFor({ kind, name }: Lack, situation: Situation): Prep
         label: t`Create a swarm on ${host} first`,
         steps: [...leaving(daemon), ...on(host, `docker swarm init --advertise-addr ${daemon.address}`)],
       };
-    case 'outsider':
-      // A manager that leaves by force can take the quorum with it.
-      if (daemon.role === 'manager' && nodes.length > 1 && nodes.some(({ id }) => id === daemon.nodeId))
+    case 'outsider': {
+      // A manager that leaves by force can take the quorum with it, and the last one takes all that the swarm has.
+      const hasWork =
+        services.length > 0 || cluster?.secrets !== undefined || networks?.some(({ ingress }) => !ingress);
+      if (daemon.role === 'manager' && (nodes.length > 1 || hasWork) && nodes.some(({ id }) => id === daemon.nodeId))
         return undefined;
       return { label: t`Let ${host} leave its swarm first`, steps: leaving(daemon) };
+    }
     case 'node': {
       if (!manager || !cluster?.joinTokens || !needsManager(flatten(situation.command))) return undefined;
       const token = cluster.joinTokens[isManagerName(name) ? 'manager' : 'worker'];
@@ -121,6 +124,13 @@ export function preparationFor({ kind, name }: Lack, situation: Situation): Prep
     default:
       return undefined;
   }
+}
+
+/** Docker looks up a service's networks first, so it blames one of them even on a host that is no manager. */
+export function hidesMissingManager(lack: Lack | undefined, situation: Situation): boolean {
+  return (
+    lack?.kind === 'network' && needsManager(flatten(situation.command)) && daemonOf(situation)?.role !== 'manager'
+  );
 }
 
 /** The machine whose Docker the command talks to. */

@@ -29,7 +29,7 @@ interface Props {
 }
 
 export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null {
-  const { id, host } = part;
+  const { id, host, path } = part;
   const run = useSheet(({ runs }) => runs[id]);
   const verdict = useSheet(({ verdicts }) => verdicts[id]);
   const end = useEnd(id);
@@ -62,6 +62,14 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
         </p>
         <Button size="small" onClick={() => void runPart(part, run.next, 'interrupt')}>{t`Interrupt it`}</Button>
         <Button size="small" onClick={() => void runPart(part, run.next, 'type')}>{t`Type into it`}</Button>
+      </div>
+    );
+  if (run?.is === 'overwriting')
+    return (
+      <div className="flex flex-wrap gap-1.5 text-small">
+        <p role="status" className="w-full text-t2">{t`${path} on ${host} has other contents, which would be lost.`}</p>
+        <Button size="small" onClick={() => skipCommand(part, 0)}>{t`Keep my file`}</Button>
+        <Button size="small" onClick={() => void runPart(part, 0, 'replace')}>{t`Replace the file`}</Button>
       </div>
     );
   if (end?.failure)
@@ -109,8 +117,8 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
   );
 }
 
-function progressOf({ text }: Part, { next, isSkipped, note = '' }: PartEnd): string {
-  const commands = commandsOf(text);
+function progressOf({ kind, text }: Part, { next, isSkipped, note = '' }: PartEnd): string {
+  const commands = kind === 'file' ? [] : commandsOf(text);
   const command = next ? commandCode(commands[next] ?? '') : '';
   if (next) return next < commands.length ? t`Run continues with ${command}.` : '';
   if (!isSkipped) return note;

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { keyOf } from '../../../course/sheets/chosen-values.ts';
+import { isInit } from '../../../course/sheets/command-shapes.ts';
 import { commandsOf } from '../../../course/sheets/commands.ts';
 import { causeOf } from '../../../course/sheets/running/causes.ts';
 import { code } from '../../../course/sheets/running/outcomes.ts';
@@ -55,6 +56,11 @@ export function Remedies({ part, end, onEdit }: { part: Part; end: PartEnd; onEd
         .map(({ name }) => name),
     ),
   );
+  // Another host would create a second swarm.
+  const isFounded = useCluster(
+    ({ snapshot }) =>
+      lack?.kind === 'outsider' && isInit(command) && snapshot?.machines.some(({ role }) => role === 'manager'),
+  );
   const awaitRun = (): void => notePart('ends', part.id, { ...end, failure: '', lack: undefined });
   const retry = (): void => void runPart(part, next);
   return (
@@ -64,7 +70,11 @@ export function Remedies({ part, end, onEdit }: { part: Part; end: PartEnd; onEd
         <Candidates part={part} command={command} lack={lack} onChosen={REMOVES.test(command) ? awaitRun : retry} />
       )}
       {lacksFiles(lack) && <FileRemedies part={part} lack={lack} directory={directory} onSupplied={retry} />}
-      <HostButtons part={part} hosts={hosts} from={next} />
+      {isFounded ? (
+        <p className="w-full text-t2">{t`The swarm exists already. Skip this command to keep it.`}</p>
+      ) : (
+        <HostButtons part={part} hosts={hosts} from={next} />
+      )}
       {lack && <PreparationButton lack={lack} command={command} host={part.host} onPrepared={retry} />}
       <RewordButton part={part} command={command} from={next} />
       <StartButtons host={part.host} onStarted={awaitRun} />

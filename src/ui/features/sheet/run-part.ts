@@ -1,10 +1,12 @@
 /** Carries out a part of a sheet: types its commands one after the other until one fails, or saves its file. */
 
 import { t } from '@lingui/core/macro';
+import { needlessChoices } from '../../../course/sheets/chosen-values.ts';
 import { commandsOf } from '../../../course/sheets/commands.ts';
 import { filledText } from '../../../course/sheets/fill-in.ts';
 import { deployedBy } from '../../../course/sheets/running/aftermath.ts';
 import { code, commandCode, isEndless, judge, printedFor } from '../../../course/sheets/running/outcomes.ts';
+import { hidesMissingManager } from '../../../course/sheets/running/preparations.ts';
 import { type Repair, repairFor } from '../../../course/sheets/running/repairs.ts';
 import type { Part, SheetDocument } from '../../../course/sheets/sheet.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -24,8 +26,11 @@ import { piecesOf, valuesIn } from './pieces.ts';
 /** The exit status of a command that Ctrl+C has ended. */
 const INTERRUPTED = 130;
 
-/** If the terminal is busy, a run can ask the user, end its command, or type into that, as into a container's shell. */
-export type WhenBusy = 'ask' | 'interrupt' | 'type';
+/**
+ * If the terminal is busy, a run can ask the user, end its command, or type into that, as into a container's shell. If a
+ * file is in the way, it can ask or replace it.
+ */
+export type WhenBlocked = 'ask' | 'interrupt' | 'type' | 'replace';
 
 type Ending = Omit<PartEnd, 'serial'>;
 
@@ -37,8 +42,12 @@ function endOf(id: string): PartEnd | undefined {
 }
 
 /** Without `from`, a part continues where it has stopped. */
-export async function runPart(part: Part, from = endOf(part.id)?.next ?? 0, whenBusy: WhenBusy = 'ask'): Promise<void> {
-  const run = new PartRunner(part, from, whenBusy);
+export async function runPart(
+  part: Part,
+  from = endOf(part.id)?.next ?? 0,
+  whenBlocked: WhenBlocked = 'ask',
+): Promise<void> {
+  const run = new PartRunner(part, from, whenBlocked);
   await run.carryOut().catch((error: Error) => run.end({ failure: error.message, next: run.next }));
 }
 
@@ -62,7 +71,7 @@ class PartRunner {
   next: number;
   readonly #part: Part;
   readonly #steps: readonly string[];
-  readonly #whenBusy: WhenBusy;
+  readonly #whenBlocked: WhenBlocked;
   readonly #run: PartRun = { is: 'running' };
   readonly #jumps = useCluster.getState().actions.jumps;
   readonly #signal = useActivity.getState().signal;
@@ -71,11 +80,11 @@ class PartRunner {
   /** These fields are kept however the part ends. */
   readonly #sofar: Pick<PartEnd, 'note' | 'isSkipped' | 'isUnsure' | 'deployed'> = {};
 
-  constructor(part: Part, from: number, whenBusy: WhenBusy) {
+  constructor(part: Part, from: number, whenBlocked: WhenBlocked) {
     this.next = from;
     this.#part = part;
     this.#steps = stepsOf(part);
-    this.#whenBusy = whenBusy;
+    this.#whenBlocked = whenBlocked;
     this.#earlier = endOf(part.id);
     const { isSkipped, isUnsure, deployed } = (from > 0 && this.#earlier) || {};
     Object.assign(this.#sofar, { isSkipped, isUnsure, deployed });
@@ -115,7 +124,7 @@ class PartRunner {
   }
 
   async carryOut(): Promise<void> {
-    const { kind, host, path } = this.#part;
+    const { kind, host } = this.#part;
     // The user may have supplied what the command lacked.
     const { lack, directory = '', next: failed } = this.#earlier ?? {};
     if (failed === this.next)
@@ -131,19 +140,19 @@ class PartRunner {
         throw new Error(t`${node} does not exist yet. Run the steps before this one, or choose another host.`);
       if (!machine.power)
         return this.end({ failure: t`${node} is powered off.`, next: this.next, lack: { kind: 'power', name: host } });
+      this.#dropNeedlessChoices(snapshot);
       const pieces = piecesOf(this.#steps[this.next]!, host, snapshot);
       const text = filledText(pieces);
       const { next } = this;
       if (text === null)
         return this.#pause({ is: 'asking', key: valuesIn(pieces).find(({ value }) => value === null)!.key, next });
       ensureSession(host);
-      if (kind === 'file')
-        return this.end({ failure: (await call({ call: 'save-file', host, path, text })).failure ?? '' });
+      if (kind === 'file') return this.#save(text, snapshot);
       const { command } = await call({ call: 'running-command', host });
       if (!this.#isWanted) return this.#pause();
-      if (command !== null && this.#whenBusy === 'ask') return this.#pause({ is: 'blocked', command, next });
+      if (command !== null && this.#whenBlocked === 'ask') return this.#pause({ is: 'blocked', command, next });
       if (command !== null) setPlaying(true);
-      if (command !== null && this.#whenBusy === 'type') return this.#typeTheRest();
+      if (command !== null && this.#whenBlocked === 'type') return this.#typeTheRest();
       if (command !== null) send({ type: 'terminal-interrupt', host });
       const ending = await this.#runCommand(text, snapshot);
       if (ending) return this.end(ending);
@@ -153,6 +162,21 @@ class PartRunner {
 
   get #document(): SheetDocument {
     return useSheet.getState().open!.saved.document;
+  }
+
+  async #save(text: string, snapshot: Snapshot): Promise<void> {
+    const { host, path } = this.#part;
+    const stored = (await call({ call: 'read-file', host, path })).text?.trim();
+    if (!this.#isWanted) return this.#pause();
+    const isListed = (part: Part): boolean =>
+      part.kind === 'file' && filledText(piecesOf(part.text, host, snapshot))?.trim() === stored;
+    if (stored && this.#whenBlocked === 'ask' && !useSheet.getState().open!.sheet.parts.some(isListed))
+      return this.#pause({ is: 'overwriting' });
+    this.end({ failure: (await call({ call: 'save-file', host, path, text })).failure ?? '' });
+  }
+
+  #dropNeedlessChoices(snapshot: Snapshot): void {
+    for (const key of needlessChoices(this.#document.values, snapshot)) setValue(key, '');
   }
 
   /** The running program gets the lines, so how they end is not known. */
@@ -182,10 +206,13 @@ class PartRunner {
     if (isStopped && status !== 0 && !isEndless(text) && !continues)
       return { failure: t`Stopped before its end.`, next };
     if (typeof status !== 'number') return { failure: failureOf(status) ?? '', next };
-    const printed = printedFor(useSheet.getState().open!.sheet, this.#part, next);
+    const { sheet } = useSheet.getState().open!;
+    const printed = printedFor(sheet, this.#part, next);
     const { outcome, reason, error, lack } = judge(text, status === 0 || isStopped, trace, printed);
     if (outcome !== 'fails') {
-      this.#sofar.deployed = [...(this.#sofar.deployed ?? []), ...deployedBy(text, before, await latestSnapshot())];
+      const after = await latestSnapshot();
+      if (this.#isCurrent) this.#dropNeedlessChoices(after);
+      this.#sofar.deployed = [...(this.#sofar.deployed ?? []), ...deployedBy(text, before, after)];
       if (outcome === 'works') this.#sofar.note ||= reason;
       else Object.assign(this.#sofar, { note: reason, isUnsure: true });
       this.next++;
@@ -195,7 +222,8 @@ class PartRunner {
     const exit = isStopped ? null : failureOf(status);
     const which = this.#steps.length > 1 ? ` ${commandCode(this.#steps[next]!)}` : '';
     const failure = error && exit ? `${exit}:${which}\n${code(error)}` : reason;
-    return { failure, next, lack, directory: trace.directory };
+    const isMisplaced = hidesMissingManager(lack, { sheet, command: this.#steps[next]!, host, snapshot: before });
+    return { failure, next, lack: isMisplaced ? { kind: 'manager', name: '' } : lack, directory: trace.directory };
   }
 
   /** Resolves to false if that changes nothing. */

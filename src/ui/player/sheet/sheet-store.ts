@@ -36,6 +36,8 @@ export type PartRun =
   | { is: 'running' }
   /** The terminal is still running `command`. `next` counts the part's commands that have ended. */
   | { is: 'blocked'; command: string; next: number }
+  /** Saving would replace a text that is not the sheet's. */
+  | { is: 'overwriting' }
   | { is: 'asking'; key: string; next: number };
 
 export interface Open {

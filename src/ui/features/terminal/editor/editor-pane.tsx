@@ -174,12 +174,12 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
   );
 }
 
-/** A newly opened editor takes the focus if its terminal had it. */
+/** A newly opened editor takes the focus from its terminal, or from the button of a lab sheet. */
 function wantsFocus(): boolean {
   const { activeElement } = document;
   return (
     activeElement === document.body ||
-    activeElement?.closest('.xterm, #terminal, #terminal-tabs, [data-editor]') != null
+    activeElement?.closest('.xterm, #terminal, #terminal-tabs, [data-editor], [data-part] button') != null
   );
 }
 
