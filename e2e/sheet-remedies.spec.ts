@@ -3,7 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { phoneSize } from './support/layout-checks.ts';
 import { openText } from './support/open.ts';
-import { button, cards, fenced, hosts, openLinked, option, press, sheet, ticks } from './support/sheet-page.ts';
+import { button, cards, fenced, hosts, lab, openLinked, option, press, sheet, ticks } from './support/sheet-page.ts';
 import { test, waitForAutosave } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
@@ -15,7 +15,6 @@ test.afterEach(
 );
 
 const STACK = 'services:\n  web:\n    image: nginx\n    ports: ["80:80"]\n';
-const lab = (...blocks: string[]) => `# Lab\n${blocks.map(fenced).join('')}`;
 
 test('failed blocks are cured by files, another name, another host, an edit and Skip', async ({ swarm }) => {
   const { page } = swarm;
@@ -287,4 +286,17 @@ test('a mistyped network of an update can be replaced by one of this swarm @long
   await press(swarm, add, 'backend');
   await expect(ticks(add)).toBeVisible();
   await expect(remove).toContainText('--network-rm=backend');
+});
+
+test('the notice of a new cluster goes when the next page is added @long', async ({ swarm, page }) => {
+  await openLinked(swarm, `${lab('docker ps')}[Two](b.md)`, {
+    'b.md': `# B${fenced('docker swarm init')}[Three](c.md)`,
+    'c.md': `# C${fenced('docker node ls')}`,
+  });
+  const notice = page.getByText('it begins on a new cluster');
+  await sheet(page).getByRole('link', { name: 'Two' }).click();
+  await expect(notice).toBeVisible();
+  await sheet(page).getByRole('link', { name: 'Three' }).click();
+  await expect(cards(page)).toHaveCount(3);
+  await expect(notice).toBeHidden();
 });

@@ -4,6 +4,7 @@ import { microservicesFiles } from '../../content/examples/microservices.ts';
 import { playtest } from '../../course/playtest/playtest.ts';
 import { lessonDraft } from '../../course/sheets/lesson-draft.ts';
 import { readSheet } from '../../course/sheets/read-sheet.ts';
+import { troubleAmong } from '../../course/sheets/running/aftermath.ts';
 import type { SheetDocument } from '../../course/sheets/sheet.ts';
 import { platform } from '../../testing/fixtures/lesson-player.ts';
 import { SheetPlayer } from './sheet-player.ts';
@@ -78,6 +79,12 @@ test.each([
   ['curl -fsSL https://get.docker.com -o get.sh', /^works/],
   ['docker run -d --name db1 nginx\ndocker run -d nginx\ndocker stop db1', /^works$/],
   ['docker service create -d --name db postgres', /^fails .*password/],
+  ['docker service create -d --name a alpine', /^fails The tasks of `a` end at once/],
+  ['docker service create -d --name a --replicas 2 --restart-condition none alpine', /^works$/],
+  ['docker service create -d --name a --mode replicated-job --replicas 3 alpine', /^works$/],
+  ['docker service create --name web nginx\nfor s in wbe web; do docker service scale $s=2; done', /^fails .*wbe/],
+  ['curl -s localhost:81 | head', /^needs-user .*printed nothing/],
+  ['curl -s localhost:81 || true', /^works$/],
   ['sleep 1000', /^fails .*five minutes/],
   ['git clone https://example.com/a.git', /^fails .*needs the repository/],
   ['docker service create -d --name a --constraint node.labels.a==b nginx', /^fails .*no suitable node/],
@@ -278,4 +285,29 @@ test('the ingress network is not offered for attaching', async () => {
   const document = { source: blocks('docker node ls'), corrections: {}, values: { 'network back': '' } };
   const [, piece] = new SheetPlayer(document, platform).fill('docker service create --network back nginx', 'node1');
   expect(piece).toMatchObject({ written: 'back', choices: [] });
+});
+
+test.each([
+  ['node1$ docker service ls\nID    NAME', /^works$/],
+  ['node1$ docker service ls\nID    NAME\nab1   web', /^fails /],
+  ['node2$ docker service ls\nID    NAME', /^fails /],
+  ['node1$ docker service ls', /^fails /],
+])('a list may be empty already if the sheet repeats it until it is: %j', async (again, verdict) => {
+  const { verdicts } = await play(blocks(`node1$ docker service ls\nID    NAME\nab1   web\n${again}`));
+  expect(verdicts[0]).toMatch(verdict);
+});
+
+test.each(['postgres', 'alpine sleep 2'])('a service of %s does not recover whenever a task starts', async (image) => {
+  const { runner, world } = new SheetPlayer({ source: blocks('docker node ls'), corrections: {}, values: {} }, platform)
+    .sandbox;
+  await runner.run('node1', `docker service create -d --name a ${image}; sleep 40`, 200, 300);
+  const seen = new Set();
+  for (let step = 0; step < 200; step++) {
+    await runner.driver.advance(world.now + 1e5);
+    const snapshot = world.snapshot();
+    const [{ id, running }] = snapshot.services;
+    seen.add(running);
+    expect(troubleAmong([id], '', snapshot)).toBeDefined();
+  }
+  expect(seen).toEqual(new Set([0, 1]));
 });

@@ -5,7 +5,7 @@ import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../../pr
 import { missingDirectory } from './lacks.ts';
 import { code } from './outcomes.ts';
 
-type Cluster = Pick<Snapshot, 'services' | 'tasks' | 'machines'>;
+type Cluster = Pick<Snapshot, 'now' | 'services' | 'tasks' | 'machines'>;
 
 const DEPLOYS = /\b(service (create|update|scale|rollback)|stack (deploy|up))\b/;
 const DETACHES = /\b(run|up)\b.* (-[a-z]*d[a-z]*|--detach)\b/s;
@@ -14,6 +14,8 @@ const ROLLS_BACK = /service rollback|--rollback(?![\w-])/;
 const STARTING_TIME = 60e6;
 /** This includes the restart delay and the pull of the image. */
 const SHORT_LIFE = 15e6;
+/** A task that keeps failing runs for a moment each time, so it counts only after Docker's default monitoring period. */
+const MONITOR = 5e6;
 /** The exit codes after `docker stop` and `docker kill`. */
 const SIGNALLED = [137, 143];
 
@@ -53,8 +55,10 @@ export function troubleAmong(ids: readonly string[], text: string, cluster: Clus
     const state = updateStatus?.state ?? '';
     if (state.startsWith('rollback') && !ROLLS_BACK.test(text))
       return { id, reason: () => t`The update of ${service} has failed, and was rolled back.` };
-    const failed = running < desired || state.endsWith('paused') ? failedStart(cluster.tasks, id) : undefined;
-    if (!failed && running === 0 && desired > 0 && !mode.endsWith('job') && keepsEnding(cluster.tasks, id))
+    const steady =
+      running - cluster.tasks.filter((task) => task.serviceId === id && hasJustStarted(task, cluster)).length;
+    const failed = steady < desired || state.endsWith('paused') ? failedStart(cluster.tasks, id) : undefined;
+    if (!failed && steady <= 0 && desired > 0 && !mode.endsWith('job') && keepsEnding(cluster.tasks, id))
       return { id, reason: () => t`The tasks of ${service} end at once, and Swarm keeps replacing them.` };
     if (!failed) continue;
     const reason = (error = failed.err): string => {
@@ -73,6 +77,9 @@ export function troubleAmong(ids: readonly string[], text: string, cluster: Clus
   const [container, status] = [code(exited.name), exited.exitCode];
   return { id: exited.id, reason: () => t`The container ${container} has exited at once, with status ${status}.` };
 }
+
+const hasJustStarted = ({ state, since }: TaskView, { now }: Cluster): boolean =>
+  state === 'running' && now - since < MONITOR;
 
 function failedStart(tasks: readonly TaskView[], service: string): TaskView | undefined {
   const failed = tasks.filter(({ serviceId, err }) => serviceId === service && err !== '');

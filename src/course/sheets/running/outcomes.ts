@@ -48,6 +48,8 @@ export const isEndless = (line: string): boolean => ENDLESS.test(flatten(line));
 export interface Printed {
   text: string;
   isOwn: boolean;
+  /** The later output, if the sheet repeats the command at once to watch something change. */
+  later?: string | undefined;
 }
 
 /** `index` counts the part's commands. */
@@ -55,7 +57,14 @@ export function printedFor({ parts }: Sheet, part: Part, index: number): Printed
   const at = parts.findIndex(({ id }) => id === part.id);
   const next = at < 0 ? undefined : parts[at + 1];
   const isOutput = next?.kind === 'output' && next.page === part.page && !looksLikeCommand(next.text.split('\n')[0]!);
-  return { text: isOutput ? next.text : '', isOwn: index === commandsOf(part.text).length - 1 };
+  const commands = commandsOf(part.text);
+  const [again, later] = isOutput ? parts.slice(at + 2, at + 4) : [];
+  const isRepeated = again?.host === part.host && again.text === commands[index] && later?.kind === 'output';
+  return {
+    text: isOutput ? next.text : '',
+    isOwn: index === commands.length - 1,
+    later: isRepeated ? later.text : undefined,
+  };
 }
 
 const ERROR = /error|requires|needs|unknown|invalid|no such|not found|fail/i;
@@ -111,7 +120,7 @@ export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, 
       outcome: 'fails',
       reason: t`The host has joined in another role than the sheet shows. Undo that, and choose the other token.`,
     };
-  if (listsNothing(flat, lines, printed))
+  if (printed.isOwn && [printed.text, printed.later ?? printed.text].every((text) => listsNothing(flat, lines, text)))
     return {
       outcome: 'fails',
       reason: t`${command} lists nothing here, but the sheet shows rows.`,
@@ -153,8 +162,8 @@ function hiddenError(command: string, lines: readonly string[]): string | undefi
   return lines.find((one) => HIDDEN_ERROR.test(one) || (isRequest && HTTP_ERROR.test(one)));
 }
 
-function listsNothing(command: string, lines: readonly string[], { text, isOwn }: Printed): boolean {
-  if (!isOwn || !LISTS.test(command)) return false;
+function listsNothing(command: string, lines: readonly string[], text: string): boolean {
+  if (!LISTS.test(command)) return false;
   const shown = text.split('\n').filter((one) => /\w/.test(one));
   const [head, shownHead] = [lines, shown].map(([first = '']) => TABLE_HEAD.exec(first)?.[1]);
   if (lines.length === 0) return shown.length > (shownHead ? 1 : 0);

@@ -61,11 +61,13 @@ async function addPage(page: SheetPage, from: number): Promise<void> {
   if (pages.length >= MAX_PAGES) throw new Error(t`A sheet can have at most ${MAX_PAGES} pages.`);
   const { document, ends } = revisedSheet(saved.document, ownEnds, { ...saved.document, pages, corrections: {} });
   const afresh = parseSheet({ ...saved, document: { ...document, begun: undefined } });
+  const note = t`This page needs other hosts, so it begins on a new cluster.`;
   // An introduction says nothing about the swarm, so its cluster was a mere guess.
   if (!usesSwarm(sheet) && afresh.sheet.setup.start !== sheet.setup.start) {
     await restartSheet(afresh.saved);
-    return useActivity.setState({ note: t`This page needs other hosts, so it begins on a new cluster.` });
+    return useActivity.setState({ note });
   }
+  if (useActivity.getState().note === note) useActivity.setState({ note: '' });
   const continued = parseSheet({ ...saved, document: { ...document, begun: sheet.setup } });
   const joined = await addHosts(continued.sheet, sheet.setup.hosts, place);
   if (useSheet.getState().open?.saved !== saved)
