@@ -297,17 +297,33 @@ test.each([
   expect(verdicts[0]).toMatch(verdict);
 });
 
-test.each(['postgres', 'alpine sleep 2'])('a service of %s does not recover whenever a task starts', async (image) => {
-  const { runner, world } = new SheetPlayer({ source: blocks('docker node ls'), corrections: {}, values: {} }, platform)
-    .sandbox;
-  await runner.run('node1', `docker service create -d --name a ${image}; sleep 40`, 200, 300);
-  const seen = new Set();
-  for (let step = 0; step < 200; step++) {
-    await runner.driver.advance(world.now + 1e5);
-    const snapshot = world.snapshot();
-    const [{ id, running }] = snapshot.services;
-    seen.add(running);
-    expect(troubleAmong([id], '', snapshot)).toBeDefined();
+const sandbox = () =>
+  new SheetPlayer({ source: blocks('docker node ls'), corrections: {}, values: {} }, platform).sandbox;
+
+test.each(['postgres', 'alpine sleep 2', 'alpine sh -c "sleep 1; exit 255"'])(
+  'a service of %s does not recover whenever a task starts',
+  async (image) => {
+    const { runner, world } = sandbox();
+    await runner.run('node1', `docker service create -d --name a ${image}; sleep 40`, 200, 300);
+    const seen = new Set();
+    for (let step = 0; step < 200; step++) {
+      await runner.driver.advance(world.now + 1e5);
+      const snapshot = world.snapshot();
+      const [{ id, running }] = snapshot.services;
+      seen.add(running);
+      expect(troubleAmong([id], '', snapshot)).toBeDefined();
+    }
+    expect(seen).toEqual(new Set([0, 1]));
+  },
+);
+
+test('a task that a power cut has ended did not fail to start', async () => {
+  const { runner, world } = sandbox();
+  await runner.run('node1', 'docker service create --name a --mode global nginx; docker-machine kill node3', 200, 300);
+  await runner.run('node1', 'docker-machine start node3', 200, 300);
+  for (let step = 0; step < 60; step++) {
+    await runner.driver.advance(world.now + 5e5);
+    expect(troubleAmong([world.snapshot().services[0].id], '', world.snapshot())).toBeUndefined();
   }
-  expect(seen).toEqual(new Set([0, 1]));
+  expect(world.snapshot().tasks).toContainEqual(expect.objectContaining({ exitCode: 255 }));
 });

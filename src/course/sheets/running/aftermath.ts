@@ -18,6 +18,8 @@ const SHORT_LIFE = 15e6;
 const MONITOR = 5e6;
 /** The exit codes after `docker stop` and `docker kill`. */
 const SIGNALLED = [137, 143];
+/** A daemon that starts again gives this code to the containers that it has lost. A program can exit with it too. */
+const LOST = 255;
 
 const containersOf = ({ machines }: Cluster): ContainerView[] => machines.flatMap(({ containers }) => containers);
 
@@ -82,19 +84,21 @@ const hasJustStarted = ({ state, since }: TaskView, { now }: Cluster): boolean =
   state === 'running' && now - since < MONITOR;
 
 function failedStart(tasks: readonly TaskView[], service: string): TaskView | undefined {
-  const failed = tasks.filter(({ serviceId, err }) => serviceId === service && err !== '');
+  const failed = tasks.filter(
+    ({ serviceId, err, exitCode }) => serviceId === service && err !== '' && exitCode !== LOST,
+  );
   const latest = failed.toSorted((a, b) => b.createdAt - a.createdAt)[0];
   if (!latest || SIGNALLED.includes(latest.exitCode ?? 0))
     return latest?.err.includes('unhealthy') ? latest : undefined;
   return latest.state !== 'failed' || latest.since - latest.createdAt < STARTING_TIME ? latest : undefined;
 }
 
-/** A task has ended by itself without an error, and so has the one that replaced it. */
+/** One such end of a task is no failure, but its replacement has ended as quickly. */
 function keepsEnding(tasks: readonly TaskView[], service: string): boolean {
   const places = tasks
     .filter(
-      ({ serviceId, state, since, createdAt }) =>
-        serviceId === service && state === 'complete' && since - createdAt < SHORT_LIFE,
+      ({ serviceId, state, exitCode, since, createdAt }) =>
+        serviceId === service && (state === 'complete' || exitCode === LOST) && since - createdAt < SHORT_LIFE,
     )
     .map(({ slot, machine }) => slot || machine);
   return new Set(places).size < places.length;
