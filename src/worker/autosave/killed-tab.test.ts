@@ -70,3 +70,21 @@ test('terminal output waits until its input is saved', async () => {
   await tab.type('!');
   expect(tab.screen).toMatch(/firstsecond!$/);
 });
+
+test.each([
+  ['an edit that keeps the length', 'echo replicas: 3 > a', 'cat a', 'replicas: 3'],
+  ['a new name', 'mv a b', 'cat b', 'replicas: 2'],
+])('%s is saved although time stands still', async (_, change, look, expected) => {
+  const disk = new Disk();
+  let tab = new Tab(disk);
+  await tab.call({ call: 'load', start, paused: true });
+  for (const command of ['echo replicas: 2 > a', change]) {
+    await tab.call({ call: 'keep' });
+    await tab.call({ call: 'run', host: 'node1', command });
+    const { id } = tab;
+    tab.kill();
+    tab = new Tab(disk);
+    await tab.call({ call: 'open', moment: { kept: [id] } });
+  }
+  expect((await tab.call({ call: 'run', host: 'node1', command: look })).result.screen).toContain(expected);
+});

@@ -2,6 +2,7 @@
  * Tells the user's work in a cluster from time that passes and from a lesson's own actions. Only that work orders the
  * saved clusters, keeps one from being dropped, and keeps another tab from overwriting it.
  */
+import { fnv } from '../../lib/fnv.ts';
 import type { WorkTimes } from '../../protocol/autosave.ts';
 import { countUserInputs } from '../../sandbox/history/ambient-clients.ts';
 import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
@@ -65,18 +66,27 @@ function contentsOf({ travel, files, otherSide }: Contents): string {
   return `${own} ${countUserInputs(otherInputs)} ${filesStamp(otherFiles)}`;
 }
 
-/** Returns a fingerprint that changes with any file. */
+/** Each write makes a new object, so a text is read only once. */
+const hashes = new WeakMap<object, number>();
+
+function hashOf(path: string, file: { text: string }): number {
+  if (!hashes.has(file)) hashes.set(file, fnv(`${path}\0${file.text}`));
+  return hashes.get(file)!;
+}
+
+/** Returns a fingerprint that changes with any file. Their times alone would not, while the cluster is paused. */
 export function filesStamp(disks: SavedFiles): string {
   let count = 0;
   let times = 0;
-  let size = 0;
+  let contents = 0;
   for (const { files, directories } of Object.values(disks)) {
-    for (const { modifiedMs, text } of Object.values(files)) {
+    for (const path of Object.keys(files)) {
+      const file = files[path]!;
       count++;
-      times += modifiedMs;
-      size += text.length;
+      times += file.modifiedMs;
+      contents += hashOf(path, file);
     }
     count += Object.keys(directories).length;
   }
-  return `${count} ${times} ${size}`;
+  return `${count} ${times} ${contents}`;
 }

@@ -5,6 +5,7 @@
  * the items, and keep only flat columns. A `Map` of records takes several times the memory, again in every checkpoint, and
  * compares long strings on every lookup.
  */
+import { fnv } from '../../../lib/fnv.ts';
 
 export interface Keyed {
   readonly id: string;
@@ -33,8 +34,7 @@ const NO_INDEX = new Uint16Array(0);
 
 /** FNV-1a, cut to 30 bits so that JavaScript engines store it unboxed. */
 export function hashOf(id: string): number {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < id.length; i++) hash = Math.imul(hash ^ id.charCodeAt(i), 0x01000193);
+  const hash = fnv(id);
   return (hash ^ (hash >>> 15)) & 0x3fff_ffff;
 }
 
