@@ -195,6 +195,8 @@ test('a service that cannot start takes its tick away, and a chosen name removes
   const createdAt = Math.min(...tasks.map((task) => task.createdAt));
   await swarm.advance(30);
   await expect(create).toContainText('The service db does not start');
+  await expect(create).toContainText('Swarm keeps restarting it');
+  expect((await swarm.run('node1', 'docker service logs db')).screen).toContain('POSTGRES_PASSWORD');
   await expect(ticks(create)).toBeHidden();
   await press(swarm, remove);
   await press(swarm, remove, 'db');

@@ -327,3 +327,15 @@ test('a task that a power cut has ended did not fail to start', async () => {
   }
   expect(world.snapshot().tasks).toContainEqual(expect.objectContaining({ exitCode: 255 }));
 });
+
+test.each([
+  ['postgres', expect.stringMatching(/^Swarm keeps restarting it.*`docker service logs a`/)],
+  ['--restart-condition none postgres', '`docker service logs a` may show the cause.'],
+  ['--constraint node.labels.a==b postgres', undefined],
+])('a service that does not start says what happens next: %s', async (options, advice) => {
+  const { runner, world } = sandbox();
+  await runner.run('node1', `docker service create -d --name a ${options}; sleep 40`, 200, 300);
+  const trouble = troubleAmong([world.snapshot().services[0].id], '', world.snapshot());
+  expect(trouble.reason()).toContain('does not start');
+  expect(trouble.advice).toEqual(advice);
+});

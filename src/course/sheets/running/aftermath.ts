@@ -45,14 +45,15 @@ export interface Trouble {
   reason(error?: string): string;
   /** The command that prints the log, if a program has exited. */
   logs?: string;
+  /** For a reader who sees the failure while it may still pass. */
+  advice?: string;
   lack?: Lack | undefined;
 }
 
 /** `ids` are those that the commands in `text` have deployed. */
 export function troubleAmong(ids: readonly string[], text: string, cluster: Cluster): Trouble | undefined {
-  for (const { id, name, mode, running, desired, updateStatus } of cluster.services.filter((one) =>
-    ids.includes(one.id),
-  )) {
+  for (const deployed of cluster.services.filter((one) => ids.includes(one.id))) {
+    const { id, name, mode, running, desired, updateStatus } = deployed;
     const service = code(name);
     const state = updateStatus?.state ?? '';
     if (state.startsWith('rollback') && !ROLLS_BACK.test(text))
@@ -71,13 +72,23 @@ export function troubleAmong(ids: readonly string[], text: string, cluster: Clus
       id,
       reason,
       lack: missingDirectory(failed.err),
-      ...(failed.err.includes('non-zero exit') && { logs: `docker service logs --raw --tail 20 ${id}` }),
+      ...(failed.err.includes('non-zero exit') && {
+        logs: `docker service logs --raw --tail 20 ${id}`,
+        advice: adviceAfterExit(deployed),
+      }),
     };
   }
   const exited = containersOf(cluster).find((one) => ids.includes(one.id) && hasExitedAtOnce(one));
   if (!exited) return undefined;
   const [container, status] = [code(exited.name), exited.exitCode];
   return { id: exited.id, reason: () => t`The container ${container} has exited at once, with status ${status}.` };
+}
+
+function adviceAfterExit({ name, left }: ServiceView): string {
+  const command = code(`docker service logs ${name}`);
+  return left
+    ? t`${command} may show the cause.`
+    : t`Swarm keeps restarting it, which helps if it only waits for another service. ${command} may show the cause.`;
 }
 
 const hasJustStarted = ({ state, since }: TaskView, { now }: Cluster): boolean =>

@@ -81,13 +81,18 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
         <Remedies part={part} end={end} onEdit={onEdit} />
       </>
     );
-  const { reason, kind, name = '' } = trouble;
+  const { reason, advice, kind, name = '' } = trouble;
   if (reason)
     return (
       <div className="flex flex-wrap gap-1.5 text-small">
         <p role="status" className="w-full text-danger">
           <WithCode text={reason} />
         </p>
+        {advice && (
+          <p className="w-full text-t2">
+            <WithCode text={advice} />
+          </p>
+        )}
         {kind && <PreparationButton lack={{ kind, name }} command={part.text} host={host} />}
         <Button size="small" onClick={onEdit}>{t`Edit`}</Button>
       </div>

@@ -7,7 +7,7 @@ import type { Lack } from '../../../protocol/sheet-trial.ts';
 import { notePart, type PartEnd, useSheet } from '../../player/sheet/sheet-store.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 
-export type ShownTrouble = { id: string; reason: string } & Partial<Lack>;
+export type ShownTrouble = { id: string; reason: string; advice?: string | undefined } & Partial<Lack>;
 
 const NO_TROUBLE: ShownTrouble = { id: '', reason: '' };
 
@@ -17,7 +17,7 @@ export function useTrouble({ id, text }: Part, end: PartEnd | undefined): ShownT
   const shown = useCluster(
     useShallow(({ snapshot }): ShownTrouble => {
       const trouble = snapshot && deployed.length > 0 ? troubleAmong(deployed, text, snapshot) : undefined;
-      if (trouble) return { id: trouble.id, reason: trouble.reason(), ...trouble.lack };
+      if (trouble) return { id: trouble.id, reason: trouble.reason(), advice: trouble.advice, ...trouble.lack };
       const hasRecovered = earlier && snapshot && deployed.includes(earlier.id) && exists(earlier.id, snapshot);
       return earlier && !hasRecovered ? earlier : NO_TROUBLE;
     }),
