@@ -84,7 +84,7 @@ test('nano asks before discarding changes; Ctrl-Z undoes and Ctrl-F finds @long'
   await page.keyboard.press('Escape');
   await expect(text).toBeFocused();
 
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type('three');
   await page.keyboard.press('Control+x');
   await page.keyboard.press('n');

@@ -60,7 +60,7 @@ test('a failure leads to its line, and the edited file is tested again', async (
   }));
   await panel.getByRole('button', { name: 'Show in the file' }).click();
   expect(await editor.evaluate(({ markedAtFocus }) => markedAtFocus)).toContain(PIN);
-  await page.keyboard.press('Control+Home');
+  await page.keyboard.press('ControlOrMeta+Home');
   await page.getByRole('button', { name: 'Hide the terminal' }).click();
   await panel.getByRole('button', { name: 'Show in the file' }).click();
   await expect(page.locator('.cm-content')).toBeFocused();
@@ -137,7 +137,7 @@ test('Apply and Undo overwrite no edit, and Undo outlives Cancel but not the clu
   await button(panel, 'Run again').click();
   await panel.getByRole('button', { name: 'Show in the file' }).click();
   await expect(page.locator('.cm-content')).toBeFocused();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.insertText('# mine');
   await button(panel, 'Apply').click();
   await expect(panel).toContainText('shop.yml has unsaved edits');

@@ -72,7 +72,7 @@ test('on the page, a pasted link waits in Open, and a tutorial opens at once @lo
   const paste = async (text: string): Promise<void> => {
     await page.getByRole('heading', { level: 1 }).click();
     await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
-    await page.keyboard.press('Control+v');
+    await page.keyboard.press('ControlOrMeta+v');
   };
   const link = 'https://school.example/#s=2.AAAA';
   await paste(link);

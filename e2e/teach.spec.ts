@@ -155,7 +155,7 @@ test('a lesson is played before it is shared, and a problem leads to its line @l
   await page.keyboard.press('Escape');
 
   for (const name of ['Play the solution', 'Go to line 11']) await button(page, name).click();
-  await page.keyboard.press('ControlOrMeta+Shift+End');
+  await page.keyboard.press(process.platform === 'darwin' ? 'Shift+Meta+ArrowDown' : 'Control+Shift+End');
   await page.keyboard.insertText('- { say: Two run, check: { service: web, running: 2 } }\n```\n');
   await button(page, 'Save as a file').click();
   await expect(page.getByText('The solution of “From afar” works.')).toBeVisible({ timeout: 60_000 });

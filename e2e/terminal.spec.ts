@@ -95,7 +95,7 @@ test('pasted lines run in order, and selected text is copied @long', async ({ sw
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   await swarm.page.evaluate(() => navigator.clipboard.writeText('echo one\necho two && \\\n  echo three\necho four'));
-  await terminal.press('Control+v');
+  await terminal.press('ControlOrMeta+v');
   await terminal.expectLastLine('echo four');
   await terminal.press('Enter');
   await swarm.advance(1);
@@ -105,8 +105,10 @@ test('pasted lines run in order, and selected text is copied @long', async ({ sw
 
   const word = await terminal.box.locator('.xterm-rows > div', { hasText: /^four/ }).boundingBox();
   await swarm.page.mouse.dblclick(word!.x + 12, word!.y + word!.height / 2);
-  await terminal.press('Control+c');
+  await terminal.press('ControlOrMeta+c');
   await expect.poll(() => swarm.page.evaluate(() => navigator.clipboard.readText())).toBe('four');
+  // Command+C leaves the selection, which the first Ctrl+C then clears.
+  if (process.platform === 'darwin') await terminal.press('Control+c');
   await terminal.press('Control+c');
   await terminal.expectText(`${terminal.prompt} ^C`);
 });

@@ -20,7 +20,7 @@ test('Enter, paste and Ctrl+C go to the terminal after a click, and repeat nothi
 
   await page.evaluate(() => navigator.clipboard.writeText('sleep 1000'));
   await button(swarm, 'Kill node4').click();
-  await page.keyboard.press('Control+v');
+  await page.keyboard.press('ControlOrMeta+v');
   await terminal.expectLastLine(`${terminal.prompt} sleep 1000`);
   await page.keyboard.press('Enter');
   await swarm.view('Overview').click();

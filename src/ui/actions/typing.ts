@@ -39,9 +39,12 @@ let isHandingOver = false;
 /** The focus is where a click on such a button has left it. */
 let hasClickedChange = false;
 
-/** Windows reports AltGr, which types characters such as | and @, as Ctrl+Alt. */
+/**
+ * Windows reports AltGr, which types characters such as | and @, as Ctrl+Alt. Firefox on a Mac reports Option as AltGr
+ * too, but without Ctrl, and there it is the Alt of the shortcuts.
+ */
 export const isUnmodified = (event: KeyboardEvent): boolean =>
-  event.getModifierState('AltGraph') || !(event.ctrlKey || event.metaKey || event.altKey);
+  (event.ctrlKey && event.getModifierState('AltGraph')) || !(event.ctrlKey || event.metaKey || event.altKey);
 
 /** Listens on the whole page, ahead of menus and shortcuts, until `signal` aborts. */
 export function listenToTyping(signal: AbortSignal): void {

@@ -40,7 +40,7 @@ export function LinkLine({
       </div>
       <p role="status" className="mt-1 min-h-[18px] text-small text-t2">
         {copied === 'yes' && t`Link copied.`}
-        {copied === 'failed' && t`The browser blocked copying. Select the link and press Ctrl-C.`}
+        {copied === 'failed' && t`The browser blocked copying. Select the link and copy it yourself.`}
         {copied === 'no' && plural(length, { one: '# character', other: '# characters' })}
       </p>
       {children}

@@ -4,7 +4,15 @@
  * lets through.
  */
 import { acceptCompletion, autocompletion, type CompletionSource, completionKeymap } from '@codemirror/autocomplete';
-import { defaultKeymap, history, historyKeymap, indentWithTab, redo, undo } from '@codemirror/commands';
+import {
+  defaultKeymap,
+  history,
+  historyKeymap,
+  indentWithTab,
+  redo,
+  toggleTabFocusMode,
+  undo,
+} from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, indentUnit, syntaxHighlighting } from '@codemirror/language';
 import { type Diagnostic, linter, lintGutter, lintKeymap } from '@codemirror/lint';
@@ -147,6 +155,7 @@ function firstState(document: EditorDocument, actions: EditorActions, keys: Exte
         { key: 'Tab', run: acceptCompletion },
         ...completionKeymap,
         ...(isYaml ? [{ key: 'Enter', run: newlineInYaml }] : []),
+        ...NAMED_KEYS,
         ...searchKeymap,
         ...historyKeymap,
         { key: 'Mod-Shift-z', run: redo },
@@ -193,8 +202,16 @@ const does = (act: () => void) => () => {
 };
 
 function saveKeys(actions: EditorActions): KeyBinding[] {
-  return [{ key: 'Mod-s', run: does(() => void actions.save()), preventDefault: true }];
+  return ['Ctrl-s', 'Mod-s'].map((key) => ({ key, run: does(() => void actions.save()), preventDefault: true }));
 }
+
+/** The editor's buttons and label name these keys on every platform, but on a Mac CodeMirror binds others. */
+const NAMED_KEYS: readonly KeyBinding[] = [
+  { key: 'Ctrl-f', run: openSearchPanel, scope: 'editor search-panel', preventDefault: true },
+  { key: 'Ctrl-z', run: undo, preventDefault: true },
+  { key: 'Ctrl-Shift-z', run: redo, preventDefault: true },
+  { key: 'Ctrl-m', run: toggleTabFocusMode },
+];
 
 /** Search is on Ctrl-F, because nano's Ctrl-W would close the browser tab. */
 function nanoKeys(actions: EditorActions): KeyBinding[] {
