@@ -152,6 +152,8 @@ export interface RequestStory {
 export interface FollowedPlace {
   readonly request: RequestRef;
   readonly ms: number;
+  /** For a request on a copy of the shared moment: the copy's recorded inputs, and the time that it reached. */
+  readonly copy?: { readonly inputs: readonly unknown[]; readonly end: Micros };
 }
 
 export const stepIndexAt = ({ steps }: RequestStory, ms: number): number =>

@@ -16,6 +16,8 @@ export interface RetoldRequest {
   story: RequestStory;
   /** The cluster at each step. */
   snapshots: Snapshot[];
+  /** The run that holds the request, as it was when the story was made. */
+  run: Pick<RecordedRun, 'inputs' | 'end'>;
 }
 
 /** Returns null if the run has no such request. */
@@ -45,5 +47,5 @@ export function retellRequest(ref: RequestRef, run: RecordedRun): RetoldRequest 
     const { findings } = diagnose(plain.world, snapshot);
     return { ...snapshot, messages: [], highlights: [], story: null, findings, followed: story };
   });
-  return { story, snapshots };
+  return { story, snapshots, run: { inputs: [...run.inputs], end: run.end } };
 }

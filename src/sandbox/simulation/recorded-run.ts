@@ -5,6 +5,7 @@ import { restoreWorld, type WorldCheckpoint } from './world.ts';
 /** A run that can be played again up to its `end`, without touching the original. */
 export interface RecordedRun {
   readonly end: Micros;
+  readonly inputs: readonly RecordedInput[];
   /** Returns a new replay that stands at this time, or at the run's start if that is later. */
   replayTo(at: Micros): Replayer;
 }
@@ -16,6 +17,7 @@ export function recordedRun(
 ): RecordedRun {
   return {
     end,
+    inputs,
     replayTo(at) {
       const start = startBefore(at);
       const replayer = new Replayer(restoreWorld(start.checkpoint), inputs, start.inputs);

@@ -33,10 +33,11 @@ export class FollowedRequest {
     return this.#retold.snapshots[this.#index]!;
   }
 
-  /** Null for a request on a copy, which no link can repeat. */
-  get place(): FollowedPlace | null {
-    const request = this.#retold.story.ref;
-    return request.copyOf === undefined ? { request, ms: this.#ms } : null;
+  /** A request on a copy is not in the recording, so its place includes the copy's inputs. */
+  get place(): FollowedPlace {
+    const { story, run } = this.#retold;
+    const place = { request: story.ref, ms: this.#ms };
+    return story.ref.copyOf === undefined ? place : { ...place, copy: { inputs: run.inputs, end: run.end } };
   }
 
   get #index(): number {

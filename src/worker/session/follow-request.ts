@@ -5,12 +5,15 @@ import { requiredCode } from '../../lib/required-code.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { RequestRef } from '../../protocol/request-story.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
+import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import type { SessionContext } from './session-context.ts';
+
+const loadRetelling = () => requiredCode(() => import('../../sandbox/history/retell-request.ts'));
 
 /** Plays its story, or with `ms` pauses there. Returns false if there is no such request. */
 export async function followRequest(session: SessionContext, request: RequestRef, ms?: number): Promise<boolean> {
   if (session.isLed || session.follower()) throw new CallError(t`A request cannot be followed during a comparison.`);
-  const { retellRequest } = await requiredCode(() => import('../../sandbox/history/retell-request.ts'));
+  const { retellRequest } = await loadRetelling();
   const playback = session.current();
   const { travel, routes } = playback.loaded;
   const run = request.copyOf === undefined ? travel.run : routes?.copiedRun(request.copyOf);
@@ -21,10 +24,35 @@ export async function followRequest(session: SessionContext, request: RequestRef
 
 /** Follows the request that a link names. Without a valid one, the link shows its moment. */
 export async function followSaved(session: SessionContext, place: unknown): Promise<void> {
-  const { request, ms } = fieldsOf(place);
-  const { flow, sentAt } = fieldsOf(request);
-  if (isAmount(flow) && isAmount(sentAt) && isAmount(ms))
-    await followRequest(session, { flow, sentAt: Math.floor(sentAt) }, ms);
+  const { request, ms, copy } = fieldsOf(place);
+  const { flow, sentAt, copyOf } = fieldsOf(request);
+  if (!isAmount(flow) || !isAmount(sentAt) || !isAmount(ms)) return;
+  const ref = { flow, sentAt: Math.floor(sentAt) };
+  if (typeof copyOf === 'string') await followOnSavedCopy(session, { ...ref, copyOf }, copy, ms);
+  else await followRequest(session, ref, ms);
+}
+
+/** Throws `InvalidSessionError` if the engine cannot play the copy's inputs. */
+async function followOnSavedCopy(
+  session: SessionContext,
+  request: RequestRef,
+  copy: unknown,
+  ms: number,
+): Promise<void> {
+  const [{ retellRequest }, { readSavedCopy }] = await Promise.all([
+    loadRetelling(),
+    requiredCode(() => import('../sharing/readers.ts')),
+  ]);
+  const playback = session.current();
+  const run = readSavedCopy(copy, playback.loaded.travel.shown);
+  try {
+    const retold = run && retellRequest(request, run);
+    if (retold) playback.follow(retold, ms);
+  } catch (error) {
+    throw new InvalidSessionError(
+      t`This saved cluster cannot be played: ${error instanceof Error ? error.message : String(error)}`,
+    );
+  }
 }
 
 const isAmount = (value: unknown): value is number => Number.isFinite(value) && (value as number) >= 0;

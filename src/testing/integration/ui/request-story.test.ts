@@ -163,6 +163,32 @@ describe('following', () => {
     expect(await saved(viewer)).toEqual(before);
   });
 
+  test.each([
+    ['in the present', 'curl node2:3001', null],
+    ['after others', 'curl -s node1:3001; curl -s node3:3001; curl node2:3001', null],
+    ['in the past', 'curl node2:3001', 2_000_000],
+  ])('a link shows a request that was typed in paused time %s', async (_, command, back) => {
+    let viewer = await example('blog');
+    if (back) await viewer.call({ call: 'look', target: { at: viewer.snapshot.now - back } });
+    const { now } = viewer.snapshot;
+    const before = await saved(viewer);
+    viewer.type(command);
+    await viewer.until(() => viewer.snapshot.typedRequest?.run.count === command.split(';').length);
+    await viewer.call({ call: 'follow', request: viewer.snapshot.typedRequest.ref, ms: 3000 });
+    const story = viewer.snapshot.followed;
+    // The second link is made from the first.
+    for (let links = 0; links < 2; links++) {
+      const { link } = await viewer.call({ call: 'share', lens: 'cluster' });
+      viewer = await example('first-swarm');
+      await viewer.call({ call: 'open', moment: { link } });
+      expect(viewer.snapshot.followed).toEqual(story);
+      expect(viewer.time.storyMs).toBe(3000);
+    }
+    await viewer.call({ call: 'look', target: 'now' });
+    expect(viewer.snapshot).toMatchObject({ followed: null, now });
+    expect((await saved(viewer)).hash).toBe(before.hash);
+  });
+
   test('an unknown request is refused', async () => {
     const viewer = await example('first-swarm');
     expect(await viewer.call({ call: 'follow', request: { flow: 1e6, sentAt: 0 } })).toMatchObject({ isFound: false });

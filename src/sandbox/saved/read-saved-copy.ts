@@ -1,0 +1,24 @@
+/** Reads the copy on which a link's followed request ran. It is as untrusted as the rest of the link. */
+import * as v from 'valibot';
+import type { Micros } from '../../protocol/events.ts';
+import { type RecordedRun, recordedRun } from '../simulation/recorded-run.ts';
+import { MAX_INPUTS, type RecordedInput } from '../simulation/recording.ts';
+import type { World } from '../simulation/world.ts';
+import { inputSchema } from './session-schema.ts';
+
+/** The replay of a copy cannot be cancelled, so it may not last longer than this. A request gives up much earlier. */
+const LONGEST_COPY: Micros = 600_000_000;
+/** A terminal only connects on a copy. */
+const KINDS: readonly string[] = ['abandon', 'steer', 'connect', 'disconnect'];
+
+const copySchema = v.object({ inputs: v.pipe(v.array(inputSchema), v.maxLength(MAX_INPUTS)), end: v.number() });
+
+/** Returns the run that `copy` describes, starting from the present state of `original`, or null if it is invalid. */
+export function readSavedCopy(copy: unknown, original: World): RecordedRun | null {
+  if (!v.is(copySchema, copy)) return null;
+  const { inputs, end } = copy;
+  const isInOrder = inputs.every(({ at }, index) => at >= (inputs[index - 1]?.at ?? original.now) && at <= end);
+  if (!isInOrder || end > original.now + LONGEST_COPY || inputs.some(({ kind }) => !KINDS.includes(kind))) return null;
+  const checkpoint = original.checkpoint();
+  return recordedRun(inputs as RecordedInput[], end, () => ({ checkpoint, inputs: 0 }));
+}
