@@ -69,6 +69,26 @@ async function expectFiles(swarm: SwarmPage, paths: string, texts: string[]): Pr
   await expect.poll(async () => (await swarm.run('node1', `cat ${paths}`)).screen.split('\n')).toEqual(texts);
 }
 
+/** Keeps the page's calls of one kind from the worker. The returned function sends them. */
+async function holdCalls(swarm: SwarmPage, kind: string): Promise<() => Promise<void>> {
+  const gate = await swarm.page.evaluateHandle((held) => {
+    const state = { isOpen: false, waiting: [] as (() => void)[] };
+    Worker.prototype.postMessage = new Proxy(Worker.prototype.postMessage, {
+      apply(post, worker, args) {
+        const send = (): void => Reflect.apply(post, worker, args);
+        if (state.isOpen || args[0].call?.call !== held) send();
+        else state.waiting.push(send);
+      },
+    });
+    return state;
+  }, kind);
+  return () =>
+    gate.evaluate((state) => {
+      state.isOpen = true;
+      for (const send of state.waiting) send();
+    });
+}
+
 test("restoring, restarting and Show me keep the student's files @long", async ({ swarm }) => {
   const lesson = new LessonColumn(swarm);
   await lesson.openOwn(LESSON);
@@ -215,6 +235,31 @@ test('continuing brings back the files of that student alone @long', async ({ sw
     await swarm.page.getByRole('button', { name, exact: true }).click();
   await expect.poll(stored).not.toContain('own.yml');
 });
+
+for (const how of ['typed', 'pasted'])
+  test(`a command that is ${how} during a restart does not write to the cluster that is left @long`, async ({
+    swarm,
+    page,
+    context,
+  }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    const { lesson } = await beginHomework(swarm);
+    const terminal = await swarm.openTerminal('node1');
+    const release = await holdCalls(swarm, 'prepare-challenge');
+    await lesson.button('Restart the step').click();
+    await expect(lesson.region).toContainText('Setting up the cluster');
+    await terminal.input.focus();
+    const command = 'echo own > own.yml';
+    await page.evaluate((text) => navigator.clipboard.writeText(text), command);
+    await (how === 'typed' ? page.keyboard.type(command) : page.keyboard.press('ControlOrMeta+v'));
+    await page.keyboard.press('Enter');
+    await release();
+    await expect(lesson.button('Hint')).toBeEnabled();
+    await expectFiles(swarm, 'own.yml', ['own']);
+    await lesson.button('Restart the step').click();
+    await expect(lesson.button('Hint')).toBeEnabled();
+    await expectFiles(swarm, 'own.yml', ['own']);
+  });
 
 test('a reload in the middle of a restart keeps the files @long', async ({ swarm }) => {
   const { page } = swarm;

@@ -55,6 +55,8 @@ export class HomeworkPage {
   /** Starts or continues an item, and waits for its cluster. */
   async take(title: string): Promise<void> {
     await this.item(title).getByRole('button').click();
+    // Until the list closes, the step that is shown may be that of a practice run or of another student.
+    await expect(this.dialog).toBeHidden();
     await this.ready();
   }
 

@@ -1,9 +1,10 @@
-/** Keeps the text that is typed while a cluster forms or a dialog's code loads, until there is a place for it. */
+/** Keeps the text that is typed while a cluster forms, a lesson sets it up or a dialog's code loads, until there is a place for it. */
 
 import { useActivity } from '../state/activity/activity.ts';
 import { useCluster } from '../state/cluster-store.ts';
+import { isHeldForSetup } from '../state/setup-hold.ts';
 import { isLoadingCluster, isReplacingCluster } from '../state/worker-client.ts';
-import { isLoadingDialog } from './dialog-typing.ts';
+import { isDialogOpen, isLoadingDialog } from './dialog-typing.ts';
 
 /** `failed`: the cluster that the text waited for has not come. `replayed`: it was typed over a cluster that saved work was to replace. */
 export type HoldOutcome = 'ready' | 'failed' | 'replayed';
@@ -14,10 +15,13 @@ let frame = 0;
 
 const isLoading = (): boolean => isLoadingCluster() || isLoadingDialog() || useActivity.getState().hidesCluster;
 
+/** Commands also wait for a lesson's setup: a file that they wrote would stay in the old cluster, or count as the lesson's own. */
+const isWaiting = (): boolean => isLoading() || (isHeldForSetup() && !isDialogOpen());
+
 export const isHoldingText = (): boolean => held !== '';
 
 /** Later keys wait behind the held ones, to keep their order. */
-export const mustHoldText = (): boolean => isHoldingText() || isLoading();
+export const mustHoldText = (): boolean => isHoldingText() || isWaiting();
 
 /** Forgets the text of a dialog that was cancelled. Text that still waits for a cluster stays. */
 export function dropHeldText(): void {
@@ -36,8 +40,8 @@ export function holdText(text: string, deliver: (text: string, outcome: HoldOutc
   let wasLoading = true;
   // One more frame lets the page close the dialog and show the new terminal.
   frame = requestAnimationFrame(function check() {
-    const isReady = !wasLoading && !isLoading();
-    wasLoading = isLoading();
+    const isReady = !wasLoading && !isWaiting();
+    wasLoading = isWaiting();
     if (!isReady) {
       frame = requestAnimationFrame(check);
       return;

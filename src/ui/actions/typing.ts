@@ -7,6 +7,7 @@ import { showTerminal } from '../state/dock.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { showsReplay } from '../state/opening.ts';
 import { useProjectedTerminal } from '../state/projected-terminal.ts';
+import { isHeldForSetup } from '../state/setup-hold.ts';
 import { printNote, requestTerminalFocus, sendTyped } from '../state/terminal-sessions.ts';
 import { isReplacingCluster } from '../state/worker-client.ts';
 import { dialogField, dismissDialogs, isDialogOpen } from './dialog-typing.ts';
@@ -83,10 +84,10 @@ export function listenToTyping(signal: AbortSignal): void {
       const text = event.clipboardData?.getData('text');
       // The terminal is still loading, so no element would take the text.
       if (text && isHandingOver && !isReplacingCluster()) return sendOrHold(bracketed(text));
-      if (!text || !isReplacingCluster() || !isIn(event, '.xterm')) return;
+      if (!text || !(isReplacingCluster() || isHeldForSetup()) || !isIn(event, '.xterm')) return;
       event.preventDefault();
       event.stopPropagation();
-      holdText(text, deliverHeld);
+      holdText(isReplacingCluster() ? text : bracketed(text), deliverHeld);
     },
     options,
   );
@@ -195,7 +196,7 @@ function handOver(text: string | undefined): void {
 }
 
 function sendOrHold(text: string): void {
-  if (useActivity.getState().hidesCluster) holdText(text, deliverHeld);
+  if (useActivity.getState().hidesCluster || isHeldForSetup()) holdText(text, deliverHeld);
   else sendTyped(shownTerminal(), text);
 }
 
