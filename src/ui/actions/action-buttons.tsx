@@ -40,6 +40,7 @@ export function ActionButtons({ reference, size, className = 'px-5 pt-3 phone:px
           aria-disabled={disabled ? true : undefined}
           shortcut={action.key}
           tooltip={disabled ?? (action.key && label)}
+          data-destructive={action.isDebug ? undefined : ''}
           {...(!action.isRepeatable && singlePress)}
           onClick={() => performAction(action, reference)}
           className="aria-disabled:border-line aria-disabled:text-t3"

@@ -119,6 +119,7 @@ function Command({ command, host }: { command: string; host: string | undefined 
     <>
       <button
         type="button"
+        data-destructive
         {...singlePress}
         onClick={run}
         translate="no"

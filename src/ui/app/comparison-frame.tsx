@@ -9,6 +9,7 @@ import { followParentBreakpoints } from '../features/comparison/parent-breakpoin
 import { useCluster } from '../state/cluster-store.ts';
 import { useAfterFirstPaint } from '../state/first-paint.ts';
 import { useThrottled } from '../state/hooks.ts';
+import { guardSecondClicks } from './second-click.ts';
 import { ViewArea } from './view-area.tsx';
 
 const Inspector = lazyWithRetry(() => import('../features/inspector/inspector.tsx'));
@@ -17,6 +18,7 @@ const ActionMenu = lazyWithRetry(() => import('../actions/action-menu.tsx'));
 export default function ComparisonFrame() {
   useEffect(() => window.parent.swarmscopeBeside?.attach(useCluster), []);
   useEffect(listenToKeys, []);
+  useEffect(guardSecondClicks, []);
   useEffect(followParentBreakpoints, []);
   const hasPainted = useAfterFirstPaint();
   const isInspecting = useCluster((state) => state.isInspecting);

@@ -1,10 +1,15 @@
 /**
  * A click can rearrange the page under a pointer that has not moved. A second click there is meant for the same control:
  * it follows that control to its new place, or does nothing if the control has gone or now does something else.
+ *
+ * A destructive button that has come under a resting mouse misses one click however late that is, because the user may
+ * have been looking elsewhere. It works as soon as the mouse has moved, or if the user clicks it again after a pause.
  */
 
 const CONTROL =
   'button, a[href], input, select, summary, label, [role="slider"], [role="separator"], [role^="menuitem"], [data-ref]';
+/** Mark a button with `data-destructive` if it stops, removes or discards something. Faults count without that. */
+const DESTRUCTIVE = '[data-destructive], [data-control="faults"]:not([data-start])';
 /** After this time, the user has seen what is under the pointer now. */
 const REPEAT_MS = 1000;
 /** A list that scrolls later than this after a click was scrolled by the user, and not by the click. */
@@ -20,6 +25,8 @@ interface Press {
   scrolled: number;
   /** All controls of that moment. If one of them is under the pointer later, it has moved there or was uncovered. */
   controls: Set<Element | string>;
+  /** A destructive button has missed a later click at this place. */
+  hasSpared?: true;
 }
 
 /** Listens on the whole page. Returns a function that stops it. */
@@ -36,9 +43,15 @@ export function guardSecondClicks(): () => void {
   };
   const onPointerDown = (event: PointerEvent): void => {
     current = event.button === 0 ? pressOf(event) : null;
-    if (first && (!isNear(first.event, event) || event.timeStamp - first.event.timeStamp > REPEAT_MS)) first = null;
+    if (first && !isNear(first.event, event)) first = null;
     if (first?.control?.isConnected && first.scrolled !== scrollAround(first.control)) first = null;
-    isStray = first !== null && current !== null && hasShifted(first, current);
+    const isHazard = first !== null && current !== null && isNewHazard(first, current);
+    if (first && event.timeStamp - first.event.timeStamp > REPEAT_MS) {
+      // A finger does not rest on the screen, so a late tap has been aimed anew.
+      if (isHazard && !first.hasSpared && event.pointerType === 'mouse') first = { ...first, event, hasSpared: true };
+      else first = null;
+    }
+    isStray = first !== null && current !== null && (isHazard || hasShifted(first, current));
     swallowStray(event);
   };
   const onClick = (event: MouseEvent): void => {
@@ -97,6 +110,13 @@ function hasShifted(first: Press, { control }: Press): boolean {
   if (first.control.isConnected && !first.control.matches(':disabled, [aria-disabled="true"]')) return hasLeft(first);
   // A control that has done its job may hand over to a new one, as Kill does to Start. Only a double click misses that one.
   return control !== null && first.controls.has(keyOf(control));
+}
+
+/** Returns true if the second press is on a destructive button that the first was not meant for. */
+function isNewHazard(first: Press, { control, name }: Press): boolean {
+  if (!control?.matches(DESTRUCTIVE) || control === first.control || name === first.name) return false;
+  // Start hands over to Kill in the same place.
+  return !first.control?.matches('[data-control="faults"]') || first.controls.has(keyOf(control));
 }
 
 /** A control that was rendered anew under the same name is still the same to the user. */

@@ -34,6 +34,7 @@ export function Hints() {
               <CheckField check={hint.when} onChange={(when) => change(index, { when })} />
             </div>
             <Button
+              data-destructive
               variant="quiet"
               icon={Trash2}
               aria-label={t`Remove this hint`}
@@ -85,6 +86,7 @@ export function Question() {
           className={field}
         />
         <Button
+          data-destructive
           variant="quiet"
           icon={Trash2}
           aria-label={t`Remove the question`}

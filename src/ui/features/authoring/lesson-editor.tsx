@@ -104,7 +104,13 @@ export function LessonEditor({ onPresent }: { onPresent: (lesson: Lesson) => voi
               {t`Back`}
             </Button>
           )}
-          <Button variant="quiet" icon={Trash2} aria-label={t`Remove this step`} onClick={removeStep} />
+          <Button
+            data-destructive
+            variant="quiet"
+            icon={Trash2}
+            aria-label={t`Remove this step`}
+            onClick={removeStep}
+          />
         </span>
         {lacks && <p className="basis-full text-small text-t2">{lacks}</p>}
         {saved === lesson && <SavedFileReport lesson={lesson} />}

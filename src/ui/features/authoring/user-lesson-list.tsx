@@ -134,7 +134,7 @@ function UserLesson(props: { lesson: Lesson; onRemoved: (lesson: Lesson) => void
       </button>
       <div className="flex flex-wrap justify-end gap-1 py-1">
         {children}
-        <Button variant="quiet" icon={Trash2} aria-label={t`Remove ${title}`} onClick={remove} />
+        <Button data-destructive variant="quiet" icon={Trash2} aria-label={t`Remove ${title}`} onClick={remove} />
       </div>
     </li>
   );

@@ -83,7 +83,11 @@ function Moves({ isEmpty }: { isEmpty: boolean }): JSX.Element {
         <MoveButton icon={Undo2} isIdle={!undo} tooltip={name && t`Undo: ${name}`} onClick={undoMove}>
           <span className="phone:sr-only">{t({ message: 'Undo', context: 'move' })}</span>
         </MoveButton>
-        <MoveButton isIdle={isEmpty} onClick={making({ kind: 'raft-drop-all' })}>{t`Drop all`}</MoveButton>
+        <MoveButton
+          data-destructive
+          isIdle={isEmpty}
+          onClick={making({ kind: 'raft-drop-all' })}
+        >{t`Drop all`}</MoveButton>
         <MoveButton variant="primary" isIdle={isEmpty} onClick={making({ kind: 'raft-deliver-all' })}>
           {t`Deliver all`}
         </MoveButton>

@@ -54,6 +54,7 @@ function Row({ homework }: { homework: Homework }): JSX.Element {
       <Button aria-label={t`Open ${title}`} onClick={() => showHomework(assignment.id)}>{t`Open`}</Button>
       {!isOnPlatform && (
         <Button
+          data-destructive
           variant="quiet"
           icon={Trash2}
           aria-label={t`Remove ${title}`}
@@ -63,7 +64,7 @@ function Row({ homework }: { homework: Homework }): JSX.Element {
       {isRemoving && (
         <div role="alert" className="flex w-full flex-wrap items-center gap-2">
           <p className="flex-1 basis-56">{t`This deletes the work of ${names} on this assignment for good.`}</p>
-          <Button variant="danger" onClick={deleteWork}>{t`Delete the work`}</Button>
+          <Button data-destructive variant="danger" onClick={deleteWork}>{t`Delete the work`}</Button>
           <Button onClick={() => setRemoving(false)}>{t`Cancel`}</Button>
         </div>
       )}

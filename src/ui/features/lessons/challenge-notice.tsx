@@ -23,6 +23,7 @@ export function ChallengeNotice({ className }: { className: string }): JSX.Eleme
         <div data-obstacle="" className="mt-1.5 space-y-1 rounded-control bg-danger-soft px-2.5 py-1.5">
           <Reason notice={notice} />
           <Button
+            data-destructive
             size="small"
             icon={RotateCcw}
             {...singlePress}

@@ -66,7 +66,7 @@ export function HelpButtons({ isBusy, solution }: HelpButtonsProps): JSX.Element
         <Dialog title={t`Show the solution?`} onClose={close} width="w-[420px]">
           <p>{t`You then earn no points for solving this. It cannot be taken back.`}</p>
           <div className="mt-4 flex flex-wrap justify-end gap-2">
-            <Button variant="danger" disabled={isBusy} onClick={show}>{t`Give up the points`}</Button>
+            <Button data-destructive variant="danger" disabled={isBusy} onClick={show}>{t`Give up the points`}</Button>
             <Button variant="primary" data-begin-here onClick={close}>{t`Keep trying`}</Button>
           </div>
         </Dialog>

@@ -74,7 +74,10 @@ function CourseEnd({ lesson }: { lesson: Lesson }): JSX.Element {
         <Button onClick={() => enterStep(lesson.steps.length - 1)}>{t`Back`}</Button>
         <Button onClick={() => openDialog('lessons')}>{t`All lessons`}</Button>
         {!isTest && (
-          <Button onClick={() => void beginLesson(lessonWithId(lesson.id) ?? lesson)}>{t`Repeat this lesson`}</Button>
+          <Button
+            data-destructive
+            onClick={() => void beginLesson(lessonWithId(lesson.id) ?? lesson)}
+          >{t`Repeat this lesson`}</Button>
         )}
       </div>
     </>

@@ -22,7 +22,7 @@ export function MoveCount({ step, className }: { step: Step; className: string }
       {foul && !isDone ? (
         <div data-obstacle="" className="space-y-1 rounded-control bg-danger-soft px-2.5 py-1.5">
           <p>{foulText(foul)}</p>
-          <Button size="small" icon={RotateCcw} {...singlePress} onClick={() => void beginStepAgain()}>
+          <Button data-destructive size="small" icon={RotateCcw} {...singlePress} onClick={() => void beginStepAgain()}>
             {t`Restart the step`}
           </Button>
         </div>

@@ -53,6 +53,7 @@ function Warning({ obstacle: { isCertain, symptoms, remedy } }: { obstacle: Obst
         <WithCode text={[...symptoms, ...(showsRemedy && remedy ? [remedy] : [])].join(' ')} />
       </p>
       <Button
+        data-destructive
         size="small"
         icon={History}
         {...singlePress}

@@ -100,6 +100,7 @@ export function GoalControls({ isCompact = false }: { isCompact?: boolean }): JS
         </Button>
       )}
       <Button
+        data-destructive
         variant="quiet"
         size="small"
         icon={RotateCcw}

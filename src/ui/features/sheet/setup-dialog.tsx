@@ -124,7 +124,7 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
         <Failure message={failure} />
         <div className="flex justify-end gap-2">
           <Button variant="quiet" onClick={close}>{t`Cancel`}</Button>
-          <Button variant="primary" type="submit">{t`Start over with these`}</Button>
+          <Button data-destructive variant="primary" type="submit">{t`Start over with these`}</Button>
         </div>
       </form>
     </Dialog>

@@ -57,7 +57,12 @@ export function BookmarkList(): JSX.Element {
                 onChange={(event) => renameBookmark(id, event.target.value)}
                 className="h-6 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 phone:h-11"
               />
-              <Button size="small" disabled={isUndone[index]} onClick={() => void goToBookmark(bookmark)}>
+              <Button
+                data-destructive
+                size="small"
+                disabled={isUndone[index]}
+                onClick={() => void goToBookmark(bookmark)}
+              >
                 {isUndone[index]
                   ? t`${time} was undone`
                   : branch === current

@@ -14,7 +14,12 @@ export function ResumedNote(): JSX.Element | null {
         {note || t`Your work is as you left it.`}
       </p>
       {startOver && (
-        <Button size="small" tooltip={t`This cluster stays in My work`} onClick={() => void startOver()}>
+        <Button
+          data-destructive
+          size="small"
+          tooltip={t`This cluster stays in My work`}
+          onClick={() => void startOver()}
+        >
           {t`Start over`}
         </Button>
       )}

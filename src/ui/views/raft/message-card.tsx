@@ -99,7 +99,7 @@ function Message({ message }: { message: MessageView }): JSX.Element {
               {t`Deliver`}
             </Button>
           )}
-          <Button variant="danger" onClick={closing(() => dropMessage(message))}>{t`Drop`}</Button>
+          <Button data-destructive variant="danger" onClick={closing(() => dropMessage(message))}>{t`Drop`}</Button>
           {!isPending && t`Goes back to before it arrived.`}
           {isHeld && isPending && isBehind && t`It waits behind an older message.`}
         </div>

@@ -93,7 +93,7 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
           <p className="mb-4">{editWarnings(items, pending).join(' ')}</p>
           <div className="flex flex-wrap gap-2">
             <Button variant="primary" onClick={() => copy(pending)}>{t`Change a copy`}</Button>
-            <Button variant="danger" onClick={() => apply(pending)}>{t`Change it anyway`}</Button>
+            <Button data-destructive variant="danger" onClick={() => apply(pending)}>{t`Change it anyway`}</Button>
             <Button onClick={() => setPending(null)}>{t`Cancel`}</Button>
           </div>
         </Dialog>
@@ -137,6 +137,7 @@ function ItemRow(props: { items: Items; index: number; points: number; onEdit: (
         onClick={() => moveTo(index + 1)}
       />
       <Button
+        data-destructive
         variant="quiet"
         icon={Trash2}
         aria-label={t`Remove ${title}`}

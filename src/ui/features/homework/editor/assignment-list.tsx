@@ -49,6 +49,7 @@ export function AssignmentList({
                 onClick={() => onEdit(assignment)}
               />
               <Button
+                data-destructive
                 variant="quiet"
                 icon={Trash2}
                 aria-label={t`Delete ${title}`}
@@ -62,7 +63,7 @@ export function AssignmentList({
           // The harmless button is the one that a double click on Delete hits.
           return (
             <Row key={`deleted ${id}`} title={t`Deleted: ${title}`} isDeleted>
-              <Button variant="quiet" onClick={() => deleteForGood(id)}>{t`Delete for good`}</Button>
+              <Button data-destructive variant="quiet" onClick={() => deleteForGood(id)}>{t`Delete for good`}</Button>
               <Button onClick={() => saveAssignment(assignment)}>{t`Restore it`}</Button>
             </Row>
           );

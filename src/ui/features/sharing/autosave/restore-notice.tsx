@@ -131,7 +131,7 @@ function Buttons({ notice }: { notice: AutosaveNotice }) {
         {start && start.name !== defaultScenario && (
           <Button onClick={() => void loadScenario(defaultScenario, { clients: true })}>{t`Default cluster`}</Button>
         )}
-        <Button onClick={() => void startOver()}>{t`Start over`}</Button>
+        <Button data-destructive onClick={() => void startOver()}>{t`Start over`}</Button>
       </>
     );
   if (notice.is === 'none' && notice.elsewhere !== null) {
@@ -139,7 +139,12 @@ function Buttons({ notice }: { notice: AutosaveNotice }) {
     return <Button onClick={() => void openSession({ copy: elsewhere })}>{t`Open a copy here`}</Button>;
   }
   if (notice.is === 'history full')
-    return <Button onClick={() => void startOver({ keepsFiles: true })}>{t`Start over with my files`}</Button>;
+    return (
+      <Button
+        data-destructive
+        onClick={() => void startOver({ keepsFiles: true })}
+      >{t`Start over with my files`}</Button>
+    );
   if (notice.is === 'aside') return <Button onClick={() => void downloadWork(notice.id)}>{t`Download it`}</Button>;
   if (notice.is === 'new version') return <Button onClick={() => void takeNewVersion()}>{t`Reload`}</Button>;
   return null;

@@ -64,6 +64,7 @@ export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element 
         onClick={() => void downloadWork(work.id)}
       />
       <Button
+        data-destructive
         variant="quiet"
         icon={Trash2}
         aria-label={t`Delete ${title}`}
@@ -74,7 +75,7 @@ export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element 
       {isAsking && (
         <div className="flex basis-full items-center justify-end gap-2 pb-2 text-small">
           <p role="alert">{t`A deleted cluster cannot be brought back.`}</p>
-          <Button size="small" className="text-danger!" onClick={onDelete}>{t`Delete`}</Button>
+          <Button data-destructive size="small" className="text-danger!" onClick={onDelete}>{t`Delete`}</Button>
           <Button size="small" onClick={() => setAsking(false)}>{t`Cancel`}</Button>
         </div>
       )}

@@ -47,7 +47,7 @@ function Notice({ rescued }: { rescued: RescuedText }): JSX.Element {
       )}
       <Button onClick={() => void copyText(text).then(setCopied)}>{t`Copy`}</Button>
       <Button onClick={() => downloadText(fileName, text)}>{t`Download`}</Button>
-      <Button variant="quiet" onClick={() => discardRescued(rescued)}>{t`Discard`}</Button>
+      <Button data-destructive variant="quiet" onClick={() => discardRescued(rescued)}>{t`Discard`}</Button>
       <p role="status" className="text-small text-t2">
         {copied}
       </p>

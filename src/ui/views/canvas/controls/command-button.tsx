@@ -10,7 +10,13 @@ import { typeCommand } from '../../../state/terminal-sessions.ts';
 /** A command that a click types in the terminal. */
 export function CommandButton({ command }: { command: string }): JSX.Element {
   return (
-    <button type="button" {...singlePress} onClick={() => typeOn(command)} className={`${stepLook} font-semibold`}>
+    <button
+      type="button"
+      data-destructive
+      {...singlePress}
+      onClick={() => typeOn(command)}
+      className={`${stepLook} font-semibold`}
+    >
       {command}
     </button>
   );

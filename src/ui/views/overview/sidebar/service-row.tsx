@@ -103,6 +103,7 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
         {isScalable && (
           <Button
             data-control="scale"
+            data-destructive
             icon={Minus}
             variant={variant}
             size={size}
