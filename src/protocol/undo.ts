@@ -37,6 +37,16 @@ export interface UndoState {
   changedAt: number;
   /** Counts the uses of Undo and Redo since the cluster was loaded. */
   jumps: number;
+  /** When the command line that was last entered in a terminal began. Null once it has ended. */
+  runningSince: Micros | null;
 }
 
-export const NOTHING_TO_UNDO: UndoState = { undo: null, redo: null, serial: 0, voided: [], changedAt: 0, jumps: 0 };
+export const NOTHING_TO_UNDO: UndoState = {
+  undo: null,
+  redo: null,
+  serial: 0,
+  voided: [],
+  changedAt: 0,
+  jumps: 0,
+  runningSince: null,
+};

@@ -3,6 +3,7 @@
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+import { isStoreVisible } from '../goals/state-checks.ts';
 
 /** A command or a fault sets these at once. The most disruptive come first. */
 export const SETTINGS = [
@@ -53,8 +54,8 @@ export const isInStore = (kind: AspectKind): boolean => IN_STORE.includes(kind);
 export const isPresence = (kind: AspectKind): boolean => IN_STORE.includes(kind) || ON_HOSTS.includes(kind);
 
 /** Returns false for what the managers' store holds, while no manager can show that store. */
-export const isVisible = (kind: AspectKind, { nodes, machines }: Snapshot): boolean =>
-  !IN_STORE.includes(kind) || nodes.length > 0 || machines.every(({ swarm }) => swarm === 'inactive');
+export const isVisible = (kind: AspectKind, snapshot: Snapshot): boolean =>
+  !isInStore(kind) || isStoreVisible(snapshot);
 
 export const isFailure = ({ code, subject }: Finding): boolean =>
   subject.kind === 'service' && TRAITS[code].failure !== null;
@@ -62,7 +63,9 @@ export const isFailure = ({ code, subject }: Finding): boolean =>
 type Entry = readonly [AspectKey, string];
 
 export function aspectsOf(snapshot: Snapshot): Aspects {
-  const { machines, nodes, services, tasks, quorum, network, networks = [], links = [], findings = [] } = snapshot;
+  const { machines, services, tasks, quorum, network, networks = [], links = [], findings = [] } = snapshot;
+  // A node that is joining has no name until its agent has registered.
+  const nodes = snapshot.nodes.filter(({ machine }) => machine);
   const entries: Entry[] = [
     ...machines.flatMap(hostAspects),
     // A host that has joined again has an old entry too, which must not hide its present one.

@@ -162,6 +162,12 @@ export function blocksOf(step: Step): readonly Block[] {
     : blocks;
 }
 
+/** Returns the index of the step that completes the lesson by opening: a closing recap that asks nothing, or else the closing screen. */
+export function completingStep({ steps }: Lesson): number {
+  const last = steps.at(-1);
+  return last?.kind === 'recap' && !last.goals && !last.predict ? steps.length - 1 : steps.length;
+}
+
 /** The moves that solve a step. */
 export function solutionOf(step: Step): Move[] {
   return step.solution?.map(moveOf) ?? buttonsOf(step);

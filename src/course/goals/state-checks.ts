@@ -16,6 +16,13 @@ type With<Field extends string> = Extract<StateCheck, Record<Field, unknown>>;
 /** One field of a check: whether it holds, and what is there. False if the check does not have the field. */
 type Aspect = false | readonly [holds: boolean, saw: () => string];
 
+/** These checks read the managers' store. */
+const STORE_CHECKS = ['service', 'tasks', 'queued', 'spread', 'node', 'nodes', 'managers'];
+
+/** Returns false while there is a swarm, but no manager can show its store. */
+export const isStoreVisible = ({ nodes, machines }: Snapshot): boolean =>
+  nodes.length > 0 || machines.every(({ swarm }) => swarm === 'inactive');
+
 export function stateVerdict(check: StateCheck, snapshot: Snapshot): Verdict {
   if ('log' in check) return logVerdict(check, snapshot);
   if ('raft' in check) return roleVerdict(check, snapshot);
@@ -23,7 +30,8 @@ export function stateVerdict(check: StateCheck, snapshot: Snapshot): Verdict {
   // If all hold, the last is the most specific, which is what a `not` around the check objects to.
   const [holds, saw] = aspects.find(([isMet]) => !isMet) ?? aspects.at(-1)!;
   const isUnlisted = !snapshot.quorum && ['node', 'nodes', 'managers'].some((field) => field in check);
-  return { holds, saw: isUnlisted ? t`No manager is running.` : saw() };
+  const isUnknown = !isStoreVisible(snapshot) && STORE_CHECKS.some((field) => field in check);
+  return { holds, saw: isUnlisted ? t`No manager is running.` : saw(), ...(isUnknown && { isUnknown }) };
 }
 
 function leaderText(leader: string | null, snapshot: Snapshot): string {

@@ -216,6 +216,31 @@ describe('hints', () => {
     const other = { quorum: { members: [{}], leader: 'node2' } } as unknown as Partial<Snapshot>;
     expect(watch.observe(picture(1, other), []).hint).toBeNull();
   });
+
+  const INSPECT = { inspect: '/nodes/node1', field: 'ID' };
+  const hinting = (when: Check, snapshot = picture(0)): StepWatch =>
+    new StepWatch(
+      { title: '', text: [''], goals: [{ say: '', check: { leader: 'node2' } }], hints: [{ when, say: 'Wrong.' }] },
+      snapshot,
+    );
+
+  it.each([
+    [{ holds: false, saw: '' }, 'Wrong.'],
+    [{ holds: false, saw: 'Docker answers: not a swarm manager', isUnknown: true }, null],
+  ])('negate the verdict %j only if it is known', async (verdict, hint) => {
+    for (const when of [{ not: INSPECT }, { ever: { not: { any: [INSPECT] } } }])
+      expect((await hinting(when).runTrials(async () => verdict)).hint).toBe(hint);
+  });
+
+  it('do not take a service for absent while no manager can list it', () => {
+    expect(hinting({ not: { service: 'web' } }, picture(0, { services: [] })).state.hint).toBe('Wrong.');
+    expect(hinting({ not: { service: 'web' } }, picture(0, { services: [], nodes: [] })).state.hint).toBeNull();
+  });
+
+  it('leave a goal its verdict when a check is unknown, so that grades stay', async () => {
+    const watch = new StepWatch({ title: '', text: [''], goals: [{ say: '', check: { not: INSPECT } }] }, picture(0));
+    expect((await watch.runTrials(async () => ({ holds: false, saw: '', isUnknown: true }))).done).toBe(true);
+  });
 });
 
 describe('network checks', () => {

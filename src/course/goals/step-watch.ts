@@ -17,7 +17,7 @@ import {
   type TimeCheck,
   type TrialCheck,
 } from '../format/check.ts';
-import { movesOf, type Step } from '../format/lesson.ts';
+import { type Hint, movesOf, type Step } from '../format/lesson.ts';
 import { type Foul, forbidsRaftMoves, foulOf, foulText, isRaftMoveEvent } from '../format/puzzle-rules.ts';
 import { PrintedWatch } from './printed/printed-watch.ts';
 import { stateVerdict } from './state-checks.ts';
@@ -52,10 +52,12 @@ interface Earlier {
   sighted?: readonly boolean[];
 }
 
-/** Null: it depends on a trial that has yet to run. */
+/** Null is unknown, and so is its negation. It depends on a trial that has yet to run, or on a hint's check without an answer. */
 type Outcome = TrialVerdict | null;
 
 const silent = (holds: boolean): Verdict => ({ holds, saw: '' });
+
+const withParts = (check: Check): Check[] => [check, ...operandsOf(check).flatMap(withParts)];
 
 type Memory =
   | { kind: 'events'; count: number; seen: Set<string>; flows: Set<number> }
@@ -68,6 +70,8 @@ type Memory =
 export class StepWatch {
   readonly #step: Step;
   readonly #memories = new Map<Check, Memory>();
+  /** The checks of the hints, with all their parts. */
+  readonly #ofHints: ReadonlySet<Check>;
   /** The step began after this event. */
   readonly since: EventId;
   /** The goals and the picture both read this count. */
@@ -81,6 +85,7 @@ export class StepWatch {
 
   constructor(step: Step, snapshot: Snapshot, earlier?: Earlier) {
     this.#step = step;
+    this.#ofHints = new Set(step.hints?.flatMap(({ when }) => withParts(when)));
     this.since = snapshot.eventCount;
     this.#snapshot = snapshot;
     this.#trials = new TrialSchedule(snapshot.now);
@@ -138,6 +143,12 @@ export class StepWatch {
     this.#state = this.#look();
   }
 
+  /** Has the trials run again, because they may have seen a state on the way. */
+  noteSettled(): void {
+    this.#trials.noteChange(this.#snapshot.now);
+    this.#state = this.#look();
+  }
+
   hasDueTrial(freshness: Freshness): boolean {
     return this.#dueTrial(new Set(), freshness) !== undefined;
   }
@@ -153,17 +164,23 @@ export class StepWatch {
   }
 
   #dueTrial(tried: ReadonlySet<TrialCheck>, freshness: Freshness): TrialCheck | undefined {
-    const needed = (check: Check): TrialCheck[] => {
-      if (isTrial(check)) return [check];
-      if ('ever' in check && this.#holds(check)) return [];
-      const operands = operandsOf(check);
-      const last = operands.findIndex((part) => 'all' in check && !this.#holds(part));
-      return operands.slice(0, last < 0 ? undefined : last + 1).flatMap(needed);
-    };
     if (!this.#hasTrials) return undefined;
     return [...this.#checks()]
-      .flatMap(needed)
+      .flatMap((check) => this.#neededTrials(check))
       .find((one) => !tried.has(one) && this.#trials.isDue(one, this.#snapshot.now, freshness));
+  }
+
+  #neededTrials(check: Check): TrialCheck[] {
+    if (isTrial(check)) return [check];
+    if ('ever' in check && this.#holds(check)) return [];
+    const operands = operandsOf(check);
+    const last = operands.findIndex((part) => 'all' in check && !this.#holds(part));
+    return operands.slice(0, last < 0 ? undefined : last + 1).flatMap((part) => this.#neededTrials(part));
+  }
+
+  #awaitsTrial(check: Check): boolean {
+    const isPending = (verdict: Outcome): boolean => verdict === null || verdict.isOutdated === true;
+    return !this.#evaluate(check) && this.#neededTrials(check).some((one) => isPending(this.#trials.verdictOf(one)));
   }
 
   *#checks(): Iterable<Check> {
@@ -176,10 +193,12 @@ export class StepWatch {
     const { raftHold } = this.#snapshot;
     const foul = puzzle && !raftHold ? 'released' : this.#foul;
     const outcomes = goals.map(({ check }): Outcome => (foul ? silent(false) : this.#evaluate(check)));
-    // A goal whose trial is pending keeps its tick, so that it does not flicker with every command.
+    // A goal whose trial is pending keeps its tick, and a hint its place, so that neither flickers with every command.
     const before: Partial<StepState> = this.#state ?? {};
     const done = outcomes.every((outcome) => outcome?.holds);
-    const hint = done || foul === 'released' ? null : hints.find(({ when }) => this.#holds(when));
+    const isDue = ({ when, say }: Hint): boolean =>
+      this.#holds(when) || (say === before.hint && this.#awaitsTrial(when));
+    const hint = done || foul === 'released' ? null : hints.find(isDue);
     return {
       goals: outcomes.map((outcome, index) => outcome?.holds ?? before.goals?.[index] ?? false),
       seen: outcomes.map((outcome) => (outcome?.holds === false ? outcome.saw : '')),
@@ -260,9 +279,13 @@ export class StepWatch {
       const outcome = this.#evaluate(check.not);
       return outcome && { ...outcome, holds: !outcome.holds };
     }
-    if (isTrial(check)) return this.#trials.verdictOf(check);
     const memory = this.#memories.get(check);
-    return memory ? this.#recall(check, memory) : stateVerdict(check as StateCheck, this.#snapshot);
+    if (memory) return this.#recall(check, memory);
+    const verdict: Outcome = isTrial(check)
+      ? this.#trials.verdictOf(check)
+      : stateVerdict(check as StateCheck, this.#snapshot);
+    // A goal takes the verdict as it is, so that saved results keep their scores.
+    return this.#ofHints.has(check) && (verdict?.isUnknown || verdict?.isOutdated) ? null : verdict;
   }
 
   #recall(check: Check, memory: Memory): Outcome {

@@ -48,10 +48,12 @@ export class TrialSchedule {
 
   noteEvent({ kind, at }: TraceEvent): void {
     if (kind.startsWith('input.') && kind !== 'input.connection') this.noteAction(at);
-    else if (CHANGE.test(kind)) {
-      this.#changes++;
-      this.#changedAt = at;
-    }
+    else if (CHANGE.test(kind)) this.noteChange(at);
+  }
+
+  noteChange(now: Micros): void {
+    this.#changes++;
+    this.#changedAt = now;
   }
 
   /** Returns null if the check has not run since the learner's last action. */

@@ -11,7 +11,7 @@ import { missingServiceText } from '../goals/state-checks.ts';
 const TIMEOUT_MS = 3000;
 const API_TIMEOUT = 30 * SECOND;
 
-/** A trial cannot be carried out. It then does not hold, and the message says why. */
+/** A trial cannot be carried out. Its verdict is then unknown, and the message says why. */
 export class TrialError extends Error {}
 
 export async function connect(

@@ -23,6 +23,9 @@ const REPLACEMENT_SECONDS = 90;
 const MOST_ACTIONS = 2;
 const MARKER = '.swarmscope-marker';
 
+/** A check asks that none of its actions fails, so this is a verdict and not an obstacle to one. */
+class FailedAction extends Error {}
+
 /** Throws `CallError`. */
 export function readTrial(check: unknown): TrialCheck {
   if (v.is(checkSchema, check) && isTrial(check)) return check;
@@ -41,8 +44,9 @@ export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Ve
     if ('keepsData' in check) return await tryData(check, sandbox);
     return await ('after' in check ? tryActions(check, sandbox) : tryFailures(check, sandbox));
   } catch (error) {
+    if (error instanceof FailedAction) return { holds: false, saw: error.message };
     const isExpected = error instanceof TrialError || error instanceof ImpossibleMove || error instanceof CallError;
-    if (isExpected) return { holds: false, saw: error.message };
+    if (isExpected) return { holds: false, saw: error.message, isUnknown: true };
     throw error;
   }
 }
@@ -57,7 +61,7 @@ export class TrialPlayer extends MovePlayer {
     });
   }
 
-  /** Returns the words for what was done. Throws `TrialError` if a command fails. */
+  /** Returns the words for what was done. Throws `FailedAction` if a command fails. */
   async playAll(actions: readonly string[]): Promise<string> {
     const start = this.world.snapshot();
     for (const [, service] of actions.join().matchAll(/\{\{host:([\w.-]+)\}\}/g)) requireTasks(service!, start);
@@ -66,7 +70,7 @@ export class TrialPlayer extends MovePlayer {
       const result = await this.play(move);
       if (!result || result.exit === 0) continue;
       const [command, message] = [actionText(move), result.screen.findLast(isMessage) ?? ''];
-      throw new TrialError(t`Tried on a copy: ${command} fails. ${message}`);
+      throw new FailedAction(t`Tried on a copy: ${command} fails. ${message}`);
     }
     const texts = moves.flatMap((move) => actionText(move) || []);
     return [...new Set(texts.length > MOST_ACTIONS ? [texts[0], t`and further steps`] : texts)].join(', ');

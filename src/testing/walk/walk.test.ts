@@ -1,9 +1,8 @@
 /** Walks at random through the page's activities. Without a browser, a reload is quick enough to follow thousands of moves. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { build } from 'vite';
 import { beforeAll, expect, test } from 'vitest';
-import { englishMacros } from '../../tooling/english-macros.mjs';
+import { bundleBarePage } from '../fixtures/bundle-bare-page.mjs';
 import { BareProfile } from '../fixtures/worker/bare-profile.ts';
 import { BareTab } from '../fixtures/worker/bare-tab.ts';
 import { ASSIGNMENT, longSeeds, SHEET, type ShownCluster, Walk, type WalkedPage } from './walk.ts';
@@ -11,32 +10,8 @@ import { ASSIGNMENT, longSeeds, SHEET, type ShownCluster, Walk, type WalkedPage 
 let code = '';
 
 beforeAll(async () => {
-  const [{ output }] = await build({
-    configFile: false,
-    logLevel: 'error',
-    plugins: [englishMacros],
-    define: { 'process.env.NODE_ENV': '"production"' },
-    build: {
-      write: false,
-      minify: false,
-      copyPublicDir: false,
-      lib: { entry: 'src/testing/walk/bare-page.mjs', formats: ['iife'], name: 'page' },
-      rolldownOptions: { plugins: [withoutWorkerFile] },
-    },
-  });
-  code = output[0].code;
+  code = await bundleBarePage('src/testing/walk/bare-page.mjs');
 });
-
-/** The tab brings its own worker. */
-const withoutWorkerFile = {
-  name: 'without-worker-file',
-  load: {
-    filter: { id: /ui\/app\/boot\.ts$/ },
-    async handler(id) {
-      return (await this.fs.readFile(id, { encoding: 'utf8' })).replace(/new URL\(.*?import\.meta\.url\)/, "''");
-    },
-  },
-};
 
 function clusterIn({ at, hash, file }): ShownCluster {
   const { files = {} } = JSON.parse(file);

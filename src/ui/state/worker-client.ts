@@ -267,10 +267,12 @@ function receive(message: WorkerMessage): void {
     case 'entry':
       useCluster.setState({ entry: message.id });
       return;
-    case 'ran':
-      if (message.serial !== undefined) useCluster.setState({ actions: { ...store.actions, serial: message.serial } });
+    case 'ran': {
+      const { serial, runningSince = store.actions.runningSince } = message;
+      if (serial !== undefined) useCluster.setState({ actions: { ...store.actions, serial, runningSince } });
       for (const listener of commandListeners) listener(message.host, message.command);
       return;
+    }
     case 'waiting-for-code':
       useOpening.setState({ isWaitingForCode: message.isWaiting });
       return;

@@ -6,8 +6,10 @@
 import { t } from '@lingui/core/macro';
 import { NO_WORK, type SavedView, type WorkTimes } from '../../protocol/autosave.ts';
 import { CallError } from '../../protocol/call-error.ts';
+import type { Micros } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { UndoState } from '../../protocol/undo.ts';
 import type { PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { CommandRunner, TypedCommand } from '../../sandbox/commands/command-runner.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
@@ -87,6 +89,8 @@ export class LoadedWorld {
   #runner: CommandRunner | null = null;
   #loading: Promise<CommandRunner> | null = null;
   readonly #early: TerminalMessage[] = [];
+  /** The command line that was last entered in a terminal. */
+  #lastLine: { host: string; at: Micros } | null = null;
   /** Called when this simulation is replaced. */
   readonly #onGone = new Set<() => void>();
   /** True once this simulation has been replaced. */
@@ -159,10 +163,22 @@ export class LoadedWorld {
   }
 
   /** Tells the pages. Only a graded challenge records its command lines, because its goals can depend on them. */
-  noteCommand(host: string, command: string): void {
+  noteCommand(host: string, command: string, runningSince?: Micros): void {
     if (this.travel.branch.recording.inputs.some(({ kind }) => kind === 'reseed'))
       this.driver.apply({ kind: 'typed', host, command });
-    this.#session.post({ type: 'ran', host, command, serial: this.actions.serial });
+    this.#session.post({
+      type: 'ran',
+      host,
+      command,
+      serial: this.actions.serial,
+      ...(runningSince !== undefined && { runningSince }),
+    });
+  }
+
+  get undoState(): UndoState {
+    const line = this.#lastLine;
+    const isRunning = line !== null && this.terminals?.running(line.host) !== null;
+    return { ...this.actions.state, runningSince: isRunning ? line.at : null };
   }
 
   /** Loads the command code on first use, and returns the runner. */
@@ -195,7 +211,8 @@ export class LoadedWorld {
       onCommand: (host, command) => {
         routes.of(host).beginLine();
         this.actions.announce({ kind: 'command', host, command });
-        this.noteCommand(host, command);
+        this.#lastLine = { host, at: this.travel.shown.now };
+        this.noteCommand(host, command, this.#lastLine.at);
         session.pacer.noteCommand();
         session.onCommand(host, command);
       },

@@ -21,7 +21,7 @@ function actingSide(sides: readonly SessionContext[]): SessionContext {
 }
 
 export function undoState(leader: SessionContext): UndoState {
-  const stateOf = (side: SessionContext): UndoState => side.current().loaded.actions.state;
+  const stateOf = (side: SessionContext): UndoState => side.current().loaded.undoState;
   const [own, follower] = [stateOf(leader), leader.follower()];
   if (!follower) return own;
   return { ...own, undo: stateOf(actingSide([leader, follower])).undo, redo: own.redo ?? stateOf(follower).redo };

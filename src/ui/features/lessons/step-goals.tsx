@@ -19,7 +19,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
   const isPuzzle = useLesson((state) => stepOf(state)?.puzzle === true);
   const watched = useLesson((state) => state.watched);
   const isDone = useLesson((state) => visitOf(state).isDone);
-  const { failedRequests, seen = [], checking = [], hasActed = false } = watched;
+  const { failedRequests, seen = [], checking = [] } = watched;
   const title = useId();
   return (
     <>
@@ -33,11 +33,10 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
           const isPending = !isDone && !isFailed && isInvariant(check);
           const isMet = isDone || (!isPending && watched.goals[index] === true);
           const countsFailures = !isDone && 'failedRequests' in check;
-          // Before the learner has acted, every goal would only say that nothing has been done.
           const isChecking = checking[index] === true && !watched.goals[index];
           const note = isChecking ? t`Checking…` : seen.indexOf(seen[index] ?? '') === index && seen[index];
           // A puzzle's goals are met in turn, and its picture needs the room.
-          const saw = !isDone && hasActed && (!isPuzzle || index === watched.goals.indexOf(false)) && note;
+          const saw = !isDone && (!isPuzzle || index === watched.goals.indexOf(false)) && note;
           const Icon = isFailed ? CircleX : isMet ? CircleCheck : isPending ? CircleDashed : Circle;
           const color = isFailed ? 'text-danger' : isMet ? 'text-accent' : 'text-t3';
           return (

@@ -2,6 +2,7 @@
 
 import type { Step } from '../../../course/format/lesson.ts';
 import { goalFlags } from '../../../course/goals/goal-flags.ts';
+import { withSettledRemarks } from '../../../course/goals/settled.ts';
 import { type StepState, StepWatch } from '../../../course/goals/step-watch.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -15,6 +16,7 @@ import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
 import { confirmGoals, forgetVerdict, openChallenge } from '../homework/graded-challenge.ts';
 import { awaitsAnswer, notStarted, stepOf, updateVisit, useLesson, visitOf, workOf } from '../store/lesson-store.ts';
 import { type Moment, momentOf, precedes, type StepHistory, stands } from '../store/step-history.ts';
+import { hasActionSettled } from './action-settled.ts';
 import { PromptFilter } from './prompt-filter.ts';
 import { hidesAnswers, hidesRemedies } from './remedy-rule.ts';
 import { startTrials } from './trial-runner.ts';
@@ -25,6 +27,7 @@ interface Watching {
   start: Moment & { snapshot: Snapshot };
   shown: Moment & { snapshot: Snapshot };
   lastEvent: number;
+  wasSettled?: boolean;
 }
 
 let watching: Watching | null = null;
@@ -47,7 +50,7 @@ export function watchGoals(): void {
   if (!step || !start || !history || !snapshot) return;
   watching = newWatch({ step, start: { ...history.start, snapshot: start }, shown: withMoment(snapshot) });
   parked = null;
-  useLesson.setState({ watched: watching.watch.state });
+  useLesson.setState({ watched: withSettledRemarks(watching.watch.state, notStarted.watched, false) });
   publishRequests(watching);
   if (start !== snapshot) observe();
 }
@@ -115,7 +118,10 @@ function observe(): void {
   const { step, watch, start, shown, lastEvent } = watching;
   const fresh = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
   watching.lastEvent = fresh.at(-1)?.id ?? lastEvent;
-  const seen = watch.observe(snapshot, fresh);
+  const isSettled = hasActionSettled();
+  if (isSettled && !watching.wasSettled) watch.noteSettled();
+  watching.wasSettled = isSettled;
+  const seen = withSettledRemarks(watch.observe(snapshot, fresh), useLesson.getState().watched, isSettled);
   publishRequests(watching);
   const watched: StepState =
     step.puzzle && !precedes(start, shown) ? { ...notStarted.watched, foul: 'before-start' } : seen;
@@ -189,12 +195,14 @@ onTerminalOutput((host, output) => {
 });
 
 useLesson.subscribe(publishGoalFlags);
+useLesson.subscribe(({ busy }, before) => busy === null && before.busy !== null && queueMicrotask(observe));
 useLesson.subscribe((state) =>
   useRemedies.setState({ areHidden: hidesRemedies(state), isGraded: hidesAnswers(state) }),
 );
 
 useCluster.subscribe((state, before) => {
-  if (state.snapshot === before.snapshot || state.sessionNumber !== before.sessionNumber) return;
+  const hasEnded = state.actions.runningSince === null && before.actions.runningSince !== null;
+  if ((state.snapshot === before.snapshot && !hasEnded) || state.sessionNumber !== before.sessionNumber) return;
   if (state.actions.jumps !== before.actions.jumps) followUndo();
   else observe();
   publishGoalFlags();

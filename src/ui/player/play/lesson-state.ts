@@ -1,7 +1,7 @@
 /** Begins and leaves lessons, and moves between their steps. */
 
 import { readDrift } from '../../../course/dead-ends/drift.ts';
-import { type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
+import { completingStep, type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { type Move, moveOf, withRoles } from '../../../course/format/move.ts';
 import { INCIDENTS, incident, isIncident, STEPS } from '../../../course/incidents/incident.ts';
 import { isPuzzle } from '../../../course/outline.ts';
@@ -371,6 +371,7 @@ async function showStep(index: number): Promise<void> {
   showScene(settingsOf(lesson, index, visitOf(get()).start ?? snapshot));
   if (!isNew) return;
   noteProgress(lesson, index);
+  if (index === completingStep(lesson)) noteCompletion(lesson);
   await (step.run ? runJob : duringActivity)(playOpening);
 }
 

@@ -1,6 +1,7 @@
 /**
  * Raises the notice of a dead end. That takes two things: the cluster differs from what the lesson expects, and the step's
- * solution, tried on a copy, no longer works. So harmless exploring raises none.
+ * solution, tried on a copy, no longer works. So harmless exploring raises none. A notice waits until the action has settled,
+ * and then stays for as long as it is true.
  */
 
 import { type Drift, DriftWatch, driftAt } from '../../../course/dead-ends/drift.ts';
@@ -10,13 +11,14 @@ import { isIncident } from '../../../course/incidents/incident.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { useLesson, visitOf } from '../store/lesson-store.ts';
+import { hasActionSettled } from './action-settled.ts';
 import { useObstacle } from './obstacle-store.ts';
 import { wouldComplete } from './step-rehearsal.ts';
 
 interface Watching {
   step: Step;
   watch: DriftWatch;
-  /** The step was done at the previous snapshot. */
+  /** The step was done at the previous snapshot, and the action that completed it had settled. */
   wasDone: boolean;
   /** The situation of the latest rehearsal, and whether the solution failed in it. */
   rehearsed: { situation: string; fails: boolean } | null;
@@ -57,7 +59,7 @@ function observe(): void {
   if (!watching || !cluster.snapshot || isPast(cluster) || useLesson.getState().review) return publish();
   watching.watch.observe(cluster.snapshot, watching.wasDone);
   const state = useLesson.getState();
-  watching.wasDone = visitOf(state, state.reached).isDone;
+  watching.wasDone = visitOf(state, state.reached).isDone && (watching.wasDone || hasActionSettled());
   publish();
 }
 
@@ -69,10 +71,15 @@ function followUndo(): void {
 }
 
 function publish(): void {
-  const obstacle = currentObstacle();
   const known = useObstacle.getState();
+  const isSettled = hasActionSettled();
+  const obstacle = isSettled || known.obstacle ? currentObstacle() : null;
   if (JSON.stringify(obstacle) !== JSON.stringify(known.obstacle)) useObstacle.setState({ obstacle });
-  const differs = watching?.step.kind !== 'challenge' && !isPast(useCluster.getState()) && hasDrifted();
+  const differs =
+    (isSettled || known.differs) &&
+    watching?.step.kind !== 'challenge' &&
+    !isPast(useCluster.getState()) &&
+    hasDrifted();
   if (differs !== known.differs) useObstacle.setState({ differs });
 }
 
@@ -89,7 +96,9 @@ function currentObstacle(): ReturnType<typeof obstacleOf> {
     watching.rehearsed = null;
     return null;
   }
-  const situation = JSON.stringify([watching.watch.drift.actual, state.watched.goals, state.watched.broken]);
+  // The containers of a removed service go on answering for a moment.
+  const running = snapshot.machines.map(({ containers }) => containers.filter((one) => one.state === 'running').length);
+  const situation = JSON.stringify([watching.watch.drift.actual, running, state.watched.goals, state.watched.broken]);
   if (situation !== watching.rehearsed?.situation && !watching.isRehearsing) void rehearse(watching, situation);
   return watching.rehearsed?.fails ? obstacle : null;
 }
@@ -111,7 +120,8 @@ async function rehearse(mine: Watching, situation: string): Promise<void> {
 useLesson.subscribe(publish);
 
 useCluster.subscribe((state, before) => {
-  if (state.snapshot === before.snapshot || state.sessionNumber !== before.sessionNumber) return;
+  const hasChanged = state.snapshot !== before.snapshot || state.actions.runningSince !== before.actions.runningSince;
+  if (!hasChanged || state.sessionNumber !== before.sessionNumber) return;
   if (state.actions.jumps !== before.actions.jumps) followUndo();
   observe();
 });

@@ -1,6 +1,6 @@
 /** Opens a lesson from a link or from the Learn dialog. */
 
-import type { Lesson } from '../../../course/format/lesson.ts';
+import { completingStep, type Lesson } from '../../../course/format/lesson.ts';
 import { firstOpenStep } from '../../../course/grading/score.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { isPuzzle } from '../../../course/outline.ts';
@@ -46,7 +46,8 @@ export function openAsked(lesson: Lesson, asked: { step?: number; repeats?: bool
     // Progress that was imported from another browser may be further on than any cluster here.
     const isBehind =
       step === undefined && !stored.some(({ view }) => view.lesson === id && (view.step ?? 0) >= stepIndex);
-    if (!work || isBehind || (asked.repeats && work.view.step === lesson.steps.length)) return begin();
+    const end = startsOver ? completingStep(lesson) : lesson.steps.length;
+    if (!work || isBehind || (asked.repeats && (work.view.step ?? 0) >= end)) return begin();
     closeDialog();
     useGuide.setState({ editingLesson: false });
     // The lesson's cluster may have gone on in free play, and got more files there.

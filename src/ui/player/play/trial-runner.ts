@@ -14,7 +14,7 @@ async function tryOnCopy(check: TrialCheck): Promise<Verdict> {
     return (await call({ call: 'try', check })).verdict;
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    return { holds: false, saw: t`This could not be checked: ${message}` };
+    return { holds: false, saw: t`This could not be checked: ${message}`, isUnknown: true };
   }
 }
 

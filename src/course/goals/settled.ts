@@ -1,0 +1,42 @@
+/**
+ * Slow motion shows states that Swarm only passes through, such as a service that has no port yet. A lesson must not take
+ * those for mistakes, so its hints, goal notes and warnings wait until the learner's action has settled.
+ */
+import type { Micros } from '../../protocol/events.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { StepState } from './step-watch.ts';
+
+/** A command that outlasts its story by this much, such as `watch`, is not waited for. Docker verifies a service for 5 s. */
+const COMMAND_PATIENCE: Micros = 8_000_000;
+/** A story that has no end this long after the last action counts as stuck. An election and a rescheduling take less. */
+const STORY_PATIENCE: Micros = 90_000_000;
+
+/**
+ * Returns true if the last command has ended and the story has reached its recap, or if either is stuck.
+ * `runningSince` is when that command began, or null if it has ended.
+ */
+export function hasSettled(
+  { now, story, lastAction }: Pick<Snapshot, 'now' | 'story' | 'lastAction'>,
+  runningSince: Micros | null,
+): boolean {
+  if (story && story.phase.is !== 'recap') return now - (lastAction?.at ?? story.startedAt) >= STORY_PATIENCE;
+  if (runningSince === null) return true;
+  const recap = story?.phase.is === 'recap' && story.phase.endedAt >= runningSince ? story.phase : null;
+  return Boolean(recap?.blockedBy) || now - (recap?.endedAt ?? runningSince) >= COMMAND_PATIENCE;
+}
+
+/**
+ * Returns the state to show after `shown`. Before the action has settled, no hint or note appears. One that is already
+ * there stays for as long as it is true, because the learner may be following it.
+ */
+export function withSettledRemarks(next: StepState, shown: StepState, isSettled: boolean): StepState {
+  // Before the learner has acted, every note would only say that nothing has been done.
+  const { seen = [], checking = [] } = next.hasActed ? next : {};
+  if (isSettled) return { ...next, seen, checking };
+  return {
+    ...next,
+    hint: next.hint === shown.hint || next.foul ? next.hint : null,
+    seen: seen.map((note, index) => (note === shown.seen?.[index] ? note : '')),
+    checking: [],
+  };
+}

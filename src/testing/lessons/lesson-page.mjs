@@ -1,0 +1,64 @@
+// A lesson's page without its components: what the lesson column shows, and what its buttons call.
+
+import { moveOf, withRoles } from '../../course/format/move.ts';
+import { setPlaying } from '../../ui/actions/time-control.ts';
+import { startPage } from '../../ui/app/start-page.ts';
+import { perform } from '../../ui/player/play/lesson-moves.ts';
+import { answerWith } from '../../ui/player/play/lesson-record.ts';
+import { useObstacle } from '../../ui/player/play/obstacle-store.ts';
+import { outsideStory } from '../../ui/player/play/step-request.ts';
+import { releaseTime } from '../../ui/player/play/step-scene.ts';
+import { awaitsAnswer, canContinue, stepOf, useLesson, visitOf } from '../../ui/player/store/lesson-store.ts';
+import { useCluster } from '../../ui/state/cluster-store.ts';
+import { markViewMounted } from '../../ui/state/first-paint.ts';
+import { allowFewerSnapshots } from '../../ui/state/snapshot-pace.ts';
+import { useStories } from '../../ui/state/stories.ts';
+
+export { nextStep } from '../../ui/player/play/lesson-state.ts';
+
+startPage();
+markViewMounted();
+allowFewerSnapshots();
+
+export function shown() {
+  const state = useLesson.getState();
+  const { snapshot, crash } = useCluster.getState();
+  if (crash) throw new Error(crash.message);
+  const { obstacle, differs } = useObstacle.getState();
+  const { hint, seen = [] } = state.watched;
+  const isOpen = !visitOf(state).isDone && !awaitsAnswer(state);
+  return {
+    lesson: state.lesson,
+    step: stepOf(state),
+    isBusy: state.busy !== null,
+    canContinue: canContinue(state),
+    done: state.progress.done,
+    now: snapshot?.now,
+    story: snapshot?.story,
+    hint: isOpen ? hint : null,
+    notes: isOpen ? seen.filter(Boolean) : [],
+    warning: obstacle?.symptoms.join(' ') ?? (differs ? 'The cluster differs.' : null),
+  };
+}
+
+/** Calls the listener whenever the lesson column could change. */
+export function onChange(listener) {
+  for (const store of [useLesson, useObstacle]) store.subscribe(listener);
+}
+
+export function answer() {
+  if (awaitsAnswer(useLesson.getState())) answerWith([0]);
+}
+
+/** Takes a move or its text, and resolves when it has ended. */
+export function press(move) {
+  return outsideStory(() => {
+    releaseTime();
+    return perform(withRoles(typeof move === 'string' ? moveOf(move) : move, visitOf(useLesson.getState()).start));
+  });
+}
+
+export function continueStory() {
+  const { time, snapshot } = useCluster.getState();
+  if (useStories.getState().stepByStep && !time.playing && !snapshot.raftHold) setPlaying(true);
+}
