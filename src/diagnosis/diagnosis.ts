@@ -16,11 +16,12 @@ import { Selections } from './facts/situation/selections.ts';
 import { Situation } from './facts/situation/situation.ts';
 import { TaskIndex } from './facts/situation/task-index.ts';
 import { findingOf, ranked, runRules } from './find.ts';
+import { earlyCallOf } from './findings/early-calls.ts';
 import { Found } from './findings/rule.ts';
 import { severalSwarms } from './findings/several-swarms/rule.ts';
 import { type RequestCounter, type Told, tell } from './tell.ts';
 
-export interface Verdict extends Told, Pick<Snapshot, 'lastAction'> {
+export interface Verdict extends Told, Pick<Snapshot, 'earlyCalls' | 'lastAction'> {
   /** Most important first. */
   findings: readonly Finding[];
 }
@@ -71,9 +72,11 @@ export class Diagnosis {
     this.#seen = new Map(found.all.map(({ id, since }) => [id, since]));
     const findings = ranked(found, snapshot.now).map((entry) => findingOf(entry, situation));
     const { story, pacing } = tell(situation, found, this.#recording?.countRequests);
+    const earlyCalls = (snapshot.network?.connections ?? []).flatMap((one) => earlyCallOf(one, situation) ?? []);
     const known = this.#verdict;
     this.#verdict = {
       findings: keepRows(known.findings, findings, ({ id }) => id),
+      earlyCalls: keepRows(known.earlyCalls ?? [], earlyCalls, ({ connection }) => connection),
       story: keep(known.story, story),
       pacing,
       lastAction: history.actions.after(history.quietUpTo),

@@ -5,6 +5,7 @@
  */
 
 import type { CommandsView } from './command-report.ts';
+import type { EarlyCall } from './early-call.ts';
 import type { EventId, Micros } from './events.ts';
 import type { ExtraAddress } from './faults.ts';
 import type { Finding } from './finding.ts';
@@ -580,6 +581,8 @@ export interface Snapshot {
   typedRequest?: TypedRequest | null;
   /** The current findings, most important first. Added together with `story`. */
   findings?: readonly Finding[];
+  /** The connections that have failed only because their target was starting. Added together with `findings`. Absent: none. */
+  earlyCalls?: readonly EarlyCall[];
   /** The reports of `docker` commands; the same object while nothing in it has changed. Absent for a watched swarm. */
   commands?: CommandsView;
   /** The nodes' network state, and packets; the same object while nothing in it has changed. */

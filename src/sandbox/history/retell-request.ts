@@ -44,8 +44,8 @@ export function retellRequest(ref: RequestRef, run: RecordedRun): RetoldRequest 
     // The caller may be gone within the microsecond in which it gets its answer, as with `docker run --rm`.
     plain.playTo(Math.max(at - 1, exchanges[0]!.began.at - Number(exchanges[0]!.kind === 'lookup'), plain.world.now));
     const snapshot = plain.world.snapshot();
-    const { findings } = diagnose(plain.world, snapshot);
-    return { ...snapshot, messages: [], highlights: [], story: null, findings, followed: story };
+    const { findings, earlyCalls } = diagnose(plain.world, snapshot);
+    return { ...snapshot, messages: [], highlights: [], story: null, findings, earlyCalls, followed: story };
   });
   return { story, snapshots, run: { inputs: [...run.inputs], end: run.end } };
 }

@@ -602,8 +602,8 @@ export class Playback {
   }
 
   #explained(snapshot: Snapshot): Snapshot {
-    const { story, findings, lastAction } = this.#diagnose(snapshot);
-    return { ...snapshot, story, findings, lastAction };
+    const { story, findings, earlyCalls, lastAction } = this.#diagnose(snapshot);
+    return { ...snapshot, story, findings, earlyCalls, lastAction };
   }
 
   #diagnose(snapshot: Snapshot): Verdict {

@@ -20,6 +20,11 @@ import {
 export interface ServiceRecord {
   id: string;
   created: EventRef | null;
+  /**
+   * When a task first ran, and when the first start was first disturbed: by a failure, or after that run by an exit, a new
+   * template or scaling. A new template before any task has run begins the first start again.
+   */
+  firstStart: { running: EventRef | null; interrupted: EventRef | null };
   /** Its creation or latest change of replicas. Scaling up again before the new tasks run extends the change. */
   scaled: (EventRef & ServiceChange & { extended: EventRef }) | null;
   /** Its creation or latest change of any kind. */
@@ -222,7 +227,10 @@ export class ServiceHistory {
     const { state, err: error, exitCode, hostname } = event.data;
     const ref = refOf(event);
     task.node = hostname ?? task.node;
-    if (state === 'running') task.running ??= ref;
+    if (state === 'running') {
+      task.running ??= ref;
+      service.firstStart.running ??= ref;
+    }
     if (state === 'pending' && error) {
       this.#noteUnfit(task, ref);
       task.unfit ??= { ...ref, last: ref, detail: null };
@@ -266,6 +274,7 @@ export class ServiceHistory {
     const task = this.tasks.get(id) ?? this.#addTask(service, id, name.split('.').at(-2) ?? '');
     task.node = event.machine ?? null;
     task.exited ??= refOf(event);
+    if (service.firstStart.running) service.firstStart.interrupted ??= task.exited;
     if (task.stopped || isRequested) this.#lastStop = { at: event.at, serviceId };
     const machine = this.#nodes.machines.get(task.node ?? '');
     if (task.stopped || task.failure || machine?.hasDeparted || machine?.conditions.daemon) return;
@@ -293,6 +302,7 @@ export class ServiceHistory {
     const followsStop = stop !== null && stop.serviceId !== service.id && ref.at - stop.at < JUST_BEFORE;
     task.failure = failureOf(task, ref, details, service.specChanged, followsStop);
     service.troubled.add(task.slot);
+    service.firstStart.interrupted ??= ref;
     const { update, specChanged } = service;
     if (!update || !isAfter(task.created, update)) return;
     update.failure ??= task.failure;
@@ -346,6 +356,7 @@ export class ServiceHistory {
       service = {
         id,
         created: null,
+        firstStart: { running: null, interrupted: null },
         scaled: null,
         changed: null,
         specChanged: null,
@@ -435,6 +446,9 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
       if (changes.replicas) service.scaled = scaledAgain(service, { ...ref, name, ...changes.replicas, extended: ref });
       if (changes.replicas?.to === 0) service.emptied = ref;
       if (changes.newTemplate) service.specChanged = ref;
+      if (service.firstStart.running && (changes.newTemplate || changes.replicas))
+        service.firstStart.interrupted ??= ref;
+      else if (changes.newTemplate) service.firstStart.interrupted = null;
       if (event.kind === 'service.rolled-back' || (changes.rollback && service.update?.state !== 'updating'))
         service.update = {
           ...ref,

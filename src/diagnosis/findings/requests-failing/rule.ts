@@ -6,6 +6,7 @@ import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
+import { earlyCallOf } from '../early-calls.ts';
 import {
   explain,
   type Failing,
@@ -34,7 +35,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
       const restart = caller && restartAfter(connection, caller, situation);
       const isRecent = ({ at }: { at: Micros }): boolean =>
         situation.now - at < RECENT || (restart !== undefined && at >= restart.from);
-      if (!isRecent(lastFailure)) return [];
+      if (!isRecent(lastFailure) || earlyCallOf(connection, situation)) return [];
       const service = targetOf(connection, situation);
       const subject = service ?? caller;
       if (!subject || (from?.kind === 'service' && !caller)) return [];

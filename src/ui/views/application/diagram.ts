@@ -3,9 +3,11 @@
  * No link leaves its group. It is drawn where its target is, and a caller from elsewhere appears there as a reference.
  */
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
+import type { EarlyCall } from '../../../protocol/early-call.ts';
 import type { InferredCall } from '../../../protocol/inferred-call.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { earlyCallOn } from '../../state/early-calls.ts';
 import { matchingServices, termsOf } from '../../state/filter.ts';
 import { byStatus, isLeftBehind, isOfReplacedTasks, isSuperseded, type LinkStatus, statusOf } from './link-status.ts';
 import { type Call, callsOf, withAbsent } from './story-calls.ts';
@@ -35,6 +37,8 @@ export interface LinkPort {
   readonly target: Pick<FlowGoal, 'port' | 'protocol'>;
   readonly connection: ConnectionView | null;
   readonly status: LinkStatus;
+  /** Present if its recent failures came while the target was starting for the first time. */
+  readonly early?: EarlyCall | undefined;
   /** Present if the requests are sent only because of this guess. */
   readonly inferred?: InferredCall;
 }
@@ -93,14 +97,14 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
       calls.some(({ from, to }) => from?.ref === ref || to?.ref === ref) ||
       (replicas ? passing.has(ref) : terms.some((term) => name.toLowerCase().includes(term))),
   );
-  const builder = new GroupBuilder(shown);
+  const builder = new GroupBuilder(shown, snapshot);
   const connections = snapshot.network?.connections ?? [];
   const statusBetween = (
     from: WorkloadInfo | null,
     to: WorkloadInfo | null,
     connection: ConnectionView,
   ): LinkStatus => {
-    const judged = statusOf(connection, snapshot.now);
+    const judged = statusOf(connection, snapshot.now, earlyCallOn(snapshot, connection.key));
     if (
       judged === 'failing' &&
       (isSuperseded(connection, connections, snapshot.now) || isOfReplacedTasks(connection, snapshot))
@@ -205,8 +209,10 @@ const CLIENTS: Box = { id: 'clients', kind: 'clients' };
 class GroupBuilder {
   readonly groups = new Map<string | null, Group>();
   private readonly shown: ReadonlySet<WorkloadInfo>;
+  private readonly snapshot: Snapshot;
 
-  constructor(shown: readonly WorkloadInfo[]) {
+  constructor(shown: readonly WorkloadInfo[], snapshot: Snapshot) {
+    this.snapshot = snapshot;
     this.shown = new Set(shown);
     for (const { stack } of shown) this.groupOf(stack);
     // The layout begins with the first box if it has a choice, so the way into the application comes first.
@@ -263,7 +269,7 @@ class GroupBuilder {
     const id = `${groupId} ${fromBox}>${toBox}`;
     const link = links.get(id) ?? { id, from, to, fromBox, toBox, ports: [] };
     links.set(id, link);
-    link.ports.push(port);
+    link.ports.push({ ...port, early: port.connection ? earlyCallOn(this.snapshot, port.connection.key) : undefined });
     link.ports.sort(byStatus);
     return link;
   }

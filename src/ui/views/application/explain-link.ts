@@ -38,7 +38,7 @@ export function explainLink(link: Link): Explanation {
   const sources = calls.map(describeSource).join('; ');
   const source = t`Inferred: ${sources}.`;
   if (status === 'off') return { headline: t`The call from ${from} to ${to} is switched off.`, detail: source };
-  if (!isProblem(status))
+  if (!isProblem(status) && status !== 'waiting')
     return {
       headline: t`${from} is assumed to call ${to}.`,
       detail: connection ? `${source} ${countSentences(connection)}` : source,
@@ -48,7 +48,7 @@ export function explainLink(link: Link): Explanation {
 }
 
 function explainTraffic(link: Link): Explanation {
-  const { connection, status, target } = worstPort(link);
+  const { connection, status, target, early } = worstPort(link);
   const { port } = target;
   const to = link.to?.name ?? connection?.target.host ?? '';
   // Each port has a last request of its own.
@@ -58,6 +58,7 @@ function explainTraffic(link: Link): Explanation {
     return { headline: t`${to} publishes port ${port}.`, detail: t`No client request to it has been seen.` };
   const { lastFailure, lastSuccessAt, lastStatus } = connection;
   const hasFailedLast = lastFailure !== null && lastFailure.at >= (lastSuccessAt ?? 0);
+  if (early && hasFailedLast) return explainEarlyCall(from, to, early.isWaiting);
   if (!hasFailedLast && lastStatus >= 500) return explainServerError(called, lastStatus);
   if (lastFailure && (hasFailedLast || status === 'flaky'))
     return {
@@ -68,6 +69,21 @@ function explainTraffic(link: Link): Explanation {
   if (link.from?.running !== 0 && link.to?.running !== 0)
     return { headline: routeSentence(from, to, connection), detail };
   return { headline: answeredHeadline(from, called), detail };
+}
+
+function explainEarlyCall(from: string | null, to: string, isWaiting: boolean): Explanation {
+  if (isWaiting)
+    return {
+      headline: from === null ? t`Clients are waiting for ${to}.` : t`${from} is waiting for ${to}.`,
+      detail: t`${to} is starting for the first time, and can be reached once it is ready.`,
+    };
+  return {
+    headline:
+      from === null
+        ? t`The last client request came before ${to} was ready.`
+        : t`The last request from ${from} came before ${to} was ready.`,
+    detail: t`No request has been seen since.`,
+  };
 }
 
 const explainServerError = (to: string, lastStatus: number): Explanation => ({

@@ -39,7 +39,7 @@ export function InfoBar({ diagram, emphasis, collapsing, children }: Props): JSX
   const hasTraffic = useCapability('traffic');
   const entrances = hasTraffic ? entrancesOf(diagram.shown) : [];
   const problems = problemsOf(diagram);
-  const isHint = !active && problems.length === 0;
+  const isHint = !active && problems.length === 0 && !waitingLink(diagram);
   // A lesson's text takes the hint's place. The bar keeps its height, so that a failing arrow moves nothing.
   const isSilent = useHiddenParts(({ hidden }) => hidden.includes('send')) && (isHint || followed !== null);
   return (
@@ -80,10 +80,13 @@ function problemsOf(diagram: Diagram): Link[] {
   return problems.sort((a, b) => Number(!a.from) - Number(!b.from) || byStatus(worstPort(a), worstPort(b)));
 }
 
+const waitingLink = (diagram: Diagram): Link | undefined =>
+  linksOf(diagram).find((link) => worstPort(link).status === 'waiting');
+
 function Situation(props: { diagram: Diagram; picked: Link | undefined; hasTraffic: boolean }): JSX.Element {
   const { diagram, picked, hasTraffic } = props;
   const problems = problemsOf(diagram).filter((one) => !picked || one === picked);
-  const link = picked ?? problems[0];
+  const link = picked ?? problems[0] ?? waitingLink(diagram);
   const bottleneck = useCluster(({ snapshot }) => (link ? bottleneckText(link, snapshot?.findings ?? []) : ''));
   const { headline, detail: own } = link ? explainLink(link) : legendOf(diagram, hasTraffic);
   const entry = useCluster(({ snapshot }) =>

@@ -32,6 +32,7 @@ export interface Emphasis {
 const strokes: Record<LinkStatus, { colour: string; width: number; dash?: string }> = {
   failing: { colour: 'var(--danger)', width: 3 },
   flaky: { colour: 'var(--danger)', width: 2 },
+  waiting: { colour: 'var(--t2)', width: 2, dash: '2 4' },
   ok: { colour: 'var(--t1)', width: 2 },
   expected: { colour: 'var(--t2)', width: 1.5 },
   idle: { colour: 'var(--line2)', width: 1.5 },

@@ -1,15 +1,17 @@
 /** Judges a connection by its latest outcomes. */
 import { groupBy } from '../../../lib/group-by.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
+import type { EarlyCall } from '../../../protocol/early-call.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { taskWithId } from '../../state/rows.ts';
 
 /**
- * From worst to best. `expected`: an inferred call that has not been made yet. `unused`: a published port that no client has
+ * From worst to best. `waiting`: the target is starting for the first time.
+ * `expected`: an inferred call that has not been made yet. `unused`: a published port that no client has
  * called. `off`: an inferred call that the user has switched off.
  */
-const linkStatuses = ['failing', 'flaky', 'ok', 'expected', 'idle', 'unused', 'off'] as const;
+const linkStatuses = ['failing', 'flaky', 'waiting', 'ok', 'expected', 'idle', 'unused', 'off'] as const;
 export type LinkStatus = (typeof linkStatuses)[number];
 
 /** A connection is flaky rather than failing while its last success is younger than this. */
@@ -21,7 +23,11 @@ const OVERLAP: Micros = 5_000_000;
 /** Longer than the restart delays and blocking reads of the example applications. */
 const IDLE_AFTER: Micros = 90_000_000;
 
-export function statusOf({ lastSuccessAt, lastFailure, lastStatus }: ConnectionView, now: Micros): LinkStatus {
+/** The failures of an early call do not count against its connection. */
+export function statusOf(connection: ConnectionView, now: Micros, early?: EarlyCall): LinkStatus {
+  if (early?.isWaiting) return 'waiting';
+  const { lastSuccessAt, lastStatus } = connection;
+  const lastFailure = early ? null : connection.lastFailure;
   const sinceSuccess = now - (lastSuccessAt ?? Number.NEGATIVE_INFINITY);
   const sinceFailure = now - (lastFailure?.at ?? Number.NEGATIVE_INFINITY);
   if (Math.min(sinceSuccess, sinceFailure) > IDLE_AFTER) return 'idle';

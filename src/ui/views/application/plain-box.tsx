@@ -8,7 +8,7 @@ import { hasCapability } from '../../state/capabilities.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { useIsVisited } from '../canvas/visitors/use-visitors.ts';
 import { looks, PLAIN_PADDING } from './box-sizes.ts';
-import type { Box, Group } from './diagram.ts';
+import { type Box, type Group, worstPort } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import type { Density, Rect } from './layout/types.ts';
 import type { Prominence } from './prominence.ts';
@@ -89,8 +89,13 @@ export function textsOf(box: Props['box'], { links, stack }: Group): [string, Li
       const { name, stack: home } = box.workload;
       return [name, [{ text: home === stack ? t`Filtered out` : t`Not in this group` }]];
     }
-    case 'address':
-      return [box.host, [box.isExternal ? { text: t`External` } : { text: t`Not reached`, isBad: true }]];
+    case 'address': {
+      if (box.isExternal) return [box.host, [{ text: t`External` }]];
+      const isAwaited = [...links.values()].every(
+        (link) => link.toBox !== box.id || worstPort(link).status === 'waiting',
+      );
+      return [box.host, [isAwaited ? { text: t`Not created yet` } : { text: t`Not reached`, isBad: true }]];
+    }
     case 'vacancy':
       return ['', [{ text: t`No services` }]];
   }

@@ -1,6 +1,7 @@
 /** The dots on the arrows: a sample of each connection's requests. */
 import { CONNECTION_SAMPLE_MS } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
+import { earlyCallOn } from '../../state/early-calls.ts';
 import type { Polyline } from '../canvas/geometry.ts';
 import { dot } from '../canvas/marks/dot.ts';
 import {
@@ -21,6 +22,7 @@ type Lines = ReadonlyMap<string, Polyline>;
 const LOOKS = {
   answered: { className: 'size-2.5 text-t1 data-arrow:z-10', travelMs: 1100, end: 1 },
   failed: { className: 'size-2.5 text-danger data-arrow:z-11', travelMs: 700, end: LOST_AT },
+  waiting: { className: 'size-2.5 text-t2 data-arrow:z-10', travelMs: 700, end: LOST_AT },
   overloaded: { className: 'size-2.5 text-danger data-arrow:z-11', travelMs: 1100, end: 1 },
 } as const;
 
@@ -40,9 +42,10 @@ export function trafficFrame(lines: Lines, moment: Moment): MarkFrame {
     if (!line) return [];
     const dotsAt = (times: readonly Micros[], look: Dot['look']): Dot[] =>
       times.filter((at) => at >= oldest).flatMap((at) => journey(key, at, line, look, speed));
+    const failedLook = lastFailure?.drop === 'overloaded' ? 'overloaded' : 'failed';
     return [
       ...dotsAt(successTimes, 'answered'),
-      ...dotsAt(failureTimes, lastFailure?.drop === 'overloaded' ? 'overloaded' : 'failed'),
+      ...dotsAt(failureTimes, earlyCallOn(snapshot, key) ? 'waiting' : failedLook),
     ];
   });
   const sample = firstInEachInterval(

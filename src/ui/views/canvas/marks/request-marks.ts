@@ -2,12 +2,15 @@
 import type { Micros } from '../../../../protocol/events.ts';
 import type { RequestView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { earlyCallFor } from '../../../state/early-calls.ts';
 import { firstInEachInterval, type Mark, shownFor, showsRoutine } from './mark.ts';
 
 export interface RequestMark extends Mark {
   request: RequestView;
   isLabelled: boolean;
   hasFailed: boolean;
+  /** The service that it came too early for. Such a request does not count as failed. */
+  waitsFor?: string;
 }
 
 const TRAVEL_MS = 1400;
@@ -27,12 +30,15 @@ export function retraced(key: string, since: Micros, speed: number, restMs = 0, 
 const hasFailed = ({ failure, status, isBadAnswer }: RequestView): boolean =>
   failure !== null || status >= 500 || isBadAnswer === true;
 
+/** The user's own request is always shown with the outcome that the terminal prints. */
+function outcomeOf(request: RequestView, snapshot: Snapshot): Pick<RequestMark, 'hasFailed' | 'waitsFor'> {
+  const early = request.kind === 'typed' ? undefined : earlyCallFor(snapshot, request);
+  return early ? { hasFailed: false, waitsFor: early.target } : { hasFailed: hasFailed(request) };
+}
+
 /** `isCalmed`: something else is being shown, so the clients' requests get no label. */
-export function requestMarks(
-  { now, recentRequests = [], taskLoads = [] }: Snapshot,
-  speed: number,
-  isCalmed: boolean,
-): RequestMark[] {
+export function requestMarks(snapshot: Snapshot, speed: number, isCalmed: boolean): RequestMark[] {
+  const { now, recentRequests = [], taskLoads = [] } = snapshot;
   const travel = shownFor(TRAVEL_MS, speed);
   // A call ends before its cause does. So of a chain, only the first call is drawn, and those for the user's own request are left to its story.
   const isInnerCall = ({ origin, endedAt, id }: RequestView): boolean =>
@@ -61,12 +67,13 @@ export function requestMarks(
     const { id, kind, slowAfter, endedAt } = request;
     const isLabelled =
       kind === 'typed' || (namesSlow && kind === 'load' && slowAfter !== undefined) || named.includes(request);
-    const rest = kind === 'typed' ? 'typed' : hasFailed(request) ? 'failed' : isLabelled ? 'answered' : null;
+    const outcome = outcomeOf(request, snapshot);
+    const rest = kind === 'typed' ? 'typed' : outcome.hasFailed ? 'failed' : isLabelled ? 'answered' : null;
     // A container's call waits until the request that may have caused it has arrived.
     const since = kind === 'internal' ? endedAt + travel : endedAt;
     return retraced(`request ${id}`, since, speed, rest ? REST_MS[rest] : 0)
       .filter(({ until }) => until > now)
-      .map((mark) => ({ ...mark, request, isLabelled, hasFailed: hasFailed(request) }));
+      .map((mark) => ({ ...mark, request, isLabelled, ...outcome }));
   });
 }
 

@@ -190,7 +190,7 @@ function passageParts({ layout, theme }: Setting, { snapshot }: Moment, marks: r
 }
 
 function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts {
-  const { key, request, isLabelled } = mark;
+  const { key, request, isLabelled, waitsFor } = mark;
   // A bare cross or a red way would blame the network, which has delivered this request.
   const hasFailed = mark.hasFailed && !request.overloaded;
   const route = requestRoute(layout, request);
@@ -205,8 +205,9 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
     ? { at: pointAlong(line, hasFailed ? reach : Math.min(reach, route.labelledFor) - STILL_LEAD) }
     : placed({ ...mark, start: mark.start * end, end }, line, moment);
   const task = target?.tile.label;
+  const outcome = waitsFor === undefined ? outcomeText(request, task) : t`waiting for ${waitsFor}`;
   const label = isLabelled
-    ? (isThere && (!isStill || mark.hasFailed) && outcomeText(request, task)) || requestText(request, task)
+    ? (isThere && (!isStill || mark.hasFailed || waitsFor) && outcome) || requestText(request, task)
     : '';
   const { kind, origin, entry, server } = request;
   const flight = origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request';
@@ -218,7 +219,7 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
     isOptional: !isThere || !isLabelled || (kind !== 'typed' && request.endedAt !== moment.now),
     className: isThere && mark.hasFailed ? 'overview-flight failed' : 'overview-flight',
     data: { flight, layer: 'network', from: entry ?? '', to: server?.container ?? '' },
-    text: isThere && hasFailed ? `✕ ${port}${outcomeText(request, task)}`.trim() : label,
+    text: isThere && hasFailed ? `✕ ${port}${outcome}`.trim() : label,
     ...place,
   };
   if (!isLabelled) return { sprite: sprite.text === '✕' ? shrunk(sprite) : sprite };
@@ -226,7 +227,7 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
   return {
     sprite,
     trail: { key, line, className, data: ON_NETWORK },
-    extras: isThere ? arrival(key, route) : [],
+    extras: isThere && !waitsFor ? arrival(key, route) : [],
   };
 }
 
