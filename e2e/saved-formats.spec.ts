@@ -14,7 +14,7 @@ import {
 import { ActivityPage } from './support/activity-page.ts';
 import { openFile } from './support/open.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
-import { UsedProfile } from './support/used-profile.ts';
+import { TEACHER, UsedProfile } from './support/used-profile.ts';
 
 /** Writes a dump of localStorage and IndexedDB from an empty page, so that the app is not running meanwhile. */
 async function restoreStorage(page, dump) {
@@ -73,6 +73,21 @@ async function expectOpenLesson(page: Page, facts: SavedSample['facts']): Promis
 async function expectShown(swarm: SwarmPage, { says = [], ...state }: ShownFacts): Promise<void> {
   for (const phrase of says) await expect(swarm.page.getByText(phrase).first()).toBeVisible();
   await expect.poll(async () => shownFacts(await swarm.snapshot())).toMatchObject(state);
+}
+
+/** The teacher's site is offline, so a sheet's address can only open the saved sheet. */
+async function takeNextStep(swarm: SwarmPage, next: NonNullable<SavedSample['afterwards']>[number]): Promise<void> {
+  if ('press' in next) {
+    const { press, ...shown } = next;
+    await swarm.page.getByRole('button', { name: new RegExp(press) }).click();
+    return expectShown(swarm, shown);
+  }
+  const { address, ...shown } = next;
+  await swarm.page.route(`${TEACHER}**`, (route) => route.abort());
+  await swarm.openRunning(`./${address}`);
+  await expectShown(swarm, shown);
+  const isOffline = (error: string): boolean => error.endsWith('net::ERR_FAILED');
+  swarm.errors.splice(0, Infinity, ...swarm.errors.filter((error) => !isOffline(error)));
 }
 
 const openers = {
@@ -136,10 +151,7 @@ for (const sample of savedSamples) {
     if (sample.shown) await expectShown(swarm, sample.shown);
     const observed = await observedFacts(sample, await swarm.snapshot(), (host, command) => swarm.run(host, command));
     expect(observed).toEqual(expectedFacts(sample));
-    for (const { press, ...shown } of sample.afterwards ?? []) {
-      await page.getByRole('button', { name: new RegExp(press) }).click();
-      await expectShown(swarm, shown);
-    }
+    for (const next of sample.afterwards ?? []) await takeNextStep(swarm, next);
   });
 }
 

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { RunResult } from '../../protocol/worker-messages.ts';
 
-const FOLDERS = ['saved-v1', 'saved-v2', 'saved-a6967708', 'saved-2dd8a4c0', 'saved-f9d5e415'];
+const FOLDERS = ['saved-v1', 'saved-v2', 'saved-a6967708', 'saved-2dd8a4c0', 'saved-f9d5e415', 'saved-c6beac1b'];
 
 /** The state of the cluster as a user sees it. */
 export interface ClusterFacts {
@@ -35,7 +35,7 @@ interface RaftFacts {
 export interface ShownFacts {
   /** Phrases on the page. */
   says?: string[];
-  /** Each service with its desired replicas. */
+  /** Each service with its desired replicas, sorted. */
   services?: string[];
   /** The hosts that are powered off. */
   off?: string[];
@@ -44,6 +44,19 @@ export interface ShownFacts {
   unsafeCommits?: string[];
   /** Each manager with its term, last index and commit index. */
   logs?: string[];
+  /** The visitors' mode. */
+  visitors?: string | null;
+  /** Each visit with its service and state, sorted. */
+  visits?: string[];
+  /** The items of each tally, and how many were acknowledged, counted and lost. */
+  tallies?: string[];
+  /** The rate of the background clients. */
+  perSecond?: number;
+  /** For each task with a CPU cost, that cost in microseconds and its CPU limit. */
+  costs?: string[];
+  isOverloaded?: boolean;
+  /** Each exchange of the followed request, with its kind, server and status. Lookups are left out. */
+  followed?: string[];
 }
 
 interface SavedItem {
@@ -58,8 +71,8 @@ export interface SavedSample extends SavedItem {
   kind: 'link' | 'embed' | 'session' | 'lesson' | 'storage';
   ask: { host: string };
   shown?: ShownFacts;
-  /** The buttons to press in turn, by a pattern for their names, and what each leads to. */
-  afterwards?: (ShownFacts & { press: string })[];
+  /** The buttons to press, by a pattern for their names, or the addresses to visit in turn, and what each leads to. */
+  afterwards?: (ShownFacts & ({ press: string } | { address: string }))[];
   facts: ClusterFacts & {
     lens: string;
     bookmarks: string[];
@@ -125,9 +138,15 @@ export function shownFacts({
   machines,
   raftHold,
   unsafeCommits,
+  visitors,
+  network,
+  taskLoads = [],
+  findings = [],
+  followed,
 }: Snapshot): Required<Omit<ShownFacts, 'says'>> {
+  const applications = visitors?.applications ?? [];
   return {
-    services: services.map(({ name, desired }) => `${name} ${desired}`),
+    services: services.map(({ name, desired }) => `${name} ${desired}`).sort(),
     off: machines.flatMap(({ name, power }) => (power ? [] : name)),
     isCommitRuleOff: raftHold?.isCommitRuleOff ?? false,
     unsafeCommits: (unsafeCommits ?? []).map(
@@ -136,6 +155,19 @@ export function shownFacts({
     logs: machines.flatMap(({ name, raft }) =>
       raft ? `${name} ${raft.term} ${raft.lastIndex} ${raft.commitIndex}` : [],
     ),
+    visitors: visitors?.mode ?? null,
+    visits: applications
+      .flatMap(({ visits }) => visits.map(({ name, service, state }) => `${name} ${service} ${state}`))
+      .sort(),
+    tallies: applications.flatMap(({ tallies }) =>
+      tallies.map(({ items, acknowledged, counted, lost }) => `${items} ${acknowledged} ${counted} ${lost}`),
+    ),
+    perSecond: network?.loads.findLast(({ ambient, running }) => ambient && running)?.perSecond ?? 0,
+    costs: taskLoads.map(({ cost, limit }) => `${cost} ${limit}`),
+    isOverloaded: findings.some(({ code }) => code === 'overloaded'),
+    followed: (followed?.exchanges ?? [])
+      .filter(({ kind }) => kind !== 'lookup')
+      .map(({ kind, server, ended }) => `${kind} ${server?.name} ${ended?.status}`),
   };
 }
 
