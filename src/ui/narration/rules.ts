@@ -91,7 +91,7 @@ export const rules: readonly Rule[] = [
   },
   {
     kinds: ['secret.', 'config.'],
-    rule: t`A secret or config is sent only to nodes with a task that uses it. A node discards it with the last such task.`,
+    rule: t`Every manager stores all secrets and configs. A worker gets one only with a task that uses it, and discards it with the last such task.`,
     ...swarmkit('manager/dispatcher/assignments.go'),
   },
   {

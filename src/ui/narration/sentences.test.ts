@@ -15,6 +15,14 @@ const longError = `rpc error: code = Unknown desc = ${'Something went wrong. '.r
 
 describe('sentences', () => {
   it.each([
+    [
+      'The secret pass was created. Every manager stores it. A worker receives it only with a task that uses it.',
+      event('secret.created', { name: 'pass' }),
+    ],
+    [
+      'The config site was created. Every manager stores it. A worker receives it only with a task that uses it.',
+      event('config.created', { name: 'site' }),
+    ],
     ['You powered off node6.', event('input.fault', { kind: 'power-off', machine: 'node6' })],
     [
       'You partitioned a, b, c and 2 more from the rest.',

@@ -67,7 +67,7 @@ export function AddSecretForm({ snapshot }: Props): JSX.Element {
   return (
     <CommandForm
       title={t`Add secret`}
-      intro={t`The managers store a secret, and send it only to nodes whose tasks need it. Use a made-up value, because the terminal will show this command.`}
+      intro={t`Every manager stores a secret. A worker gets it only if its tasks need it. Use a made-up value, because the terminal will show this command.`}
       command={`printf %s ${quoteForTrace(value)} | docker secret create ${name} -`}
       errors={{ ...nameErrors(name, taken), ...(value === '' && { value: t`Enter a value.` }) }}
       submit={t`Create secret`}

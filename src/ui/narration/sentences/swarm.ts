@@ -46,14 +46,20 @@ export const swarmSentences: SentenceTable<SwarmPayloads> = {
   'keys.created': () => say(t`The leader created the network encryption keys.`),
   'keys.rotated': () => say(t`The leader rotated the network encryption keys.`),
   'secret.created': ({ name }) =>
-    say(t`The secret ${name} was created.`, t`Only nodes with a task that uses it receive it.`),
+    say(
+      t`The secret ${name} was created.`,
+      t`Every manager stores it. A worker receives it only with a task that uses it.`,
+    ),
   'secret.updated': ({ name }) => say(t`The labels of the secret ${name} were updated.`),
   'secret.removed': ({ name }) => say(t`The secret ${name} was removed.`),
   'secret.delivered': ({ name }, { host }) => say(t`${host} received the secret ${name}.`),
   'secret.withdrawn': ({ name }, { host }) =>
     say(t`${host} discarded the secret ${name}.`, t`No task on this node uses it any more.`),
   'config.created': ({ name }) =>
-    say(t`The config ${name} was created.`, t`Only nodes with a task that uses it receive it.`),
+    say(
+      t`The config ${name} was created.`,
+      t`Every manager stores it. A worker receives it only with a task that uses it.`,
+    ),
   'config.updated': ({ name }) => say(t`The labels of the config ${name} were updated.`),
   'config.removed': ({ name }) => say(t`The config ${name} was removed.`),
   'config.delivered': ({ name }, { host }) => say(t`${host} received the config ${name}.`),
