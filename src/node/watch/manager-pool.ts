@@ -38,7 +38,7 @@ const PROBE_PAUSE_MS = 2500;
 /** Probes of a daemon that is unreachable or refuses back off to this interval. */
 const LONGEST_PAUSE_MS = 10_000;
 /** The most telling cause first: a manager that answers knows more about the swarm than one that does not. */
-const CAUSES: readonly Outage['cause'][] = ['lost-quorum', 'stalled', 'unreachable', 'refused'];
+const CAUSES: readonly Outage['cause'][] = ['lost-quorum', 'no-leader', 'stalled', 'unreachable', 'refused'];
 const OTHER_SWARM: Outage = { cause: 'refused', reason: 'this manager belongs to another swarm' };
 const STALLED: Outage = { cause: 'stalled', reason: 'the daemon answers, but requests about the swarm hang' };
 
@@ -110,8 +110,9 @@ export class ManagerPool {
     };
 
     const report = (manager: ManagerClient, outage: Outage) => {
-      // Requests hang again after a leader without a majority has stepped down. The quorum is still lost.
-      if (outage.cause !== 'stalled' || outages.get(manager)?.cause !== 'lost-quorum') outages.set(manager, outage);
+      // A vaguer answer does not withdraw what the manager has said. Requests hang again after a leader has stepped down.
+      const known = outages.get(manager);
+      if (!known || !isAnswering(outage) || rankOf(outage) <= rankOf(known)) outages.set(manager, outage);
       // At the start, nothing is wrong until every manager has been tried.
       if (!lost && outages.size < this.#managers.length) return;
       const [worst, telling] = [...outages].reduce((a, b) => (rankOf(b[1]) < rankOf(a[1]) ? b : a));
@@ -123,14 +124,13 @@ export class ManagerPool {
       const fail = (outage: Outage) => {
         if (isOver) return;
         // The end of a probe that newer ones have overtaken matters only if it reveals something new.
-        const revealsLoss = outage.cause === 'lost-quorum' && outages.get(manager)?.cause !== 'lost-quorum';
+        const revealsLoss = lacksLeader(outage) && outages.get(manager)?.cause !== outage.cause;
         const isWrongSwarm = outage === OTHER_SWARM || this.#foreign.has(manager);
         const isLatest = latest.get(manager) === fail;
         if (isLatest || revealsLoss || isWrongSwarm) report(manager, isWrongSwarm ? OTHER_SWARM : outage);
         if (hasFailed) return;
         hasFailed = true;
-        const isAnswering = outage.cause === 'lost-quorum' || outage.cause === 'stalled';
-        const wait = isAnswering ? PROBE_PAUSE_MS : pause;
+        const wait = isAnswering(outage) ? PROBE_PAUSE_MS : pause;
         const cancelRetry = this.#wall.later(() => {
           running.delete(cancelRetry);
           probe(manager, Math.min(LONGEST_PAUSE_MS, wait * 2), false);
@@ -152,7 +152,7 @@ export class ManagerPool {
         .then(async (outage) => {
           if (isOver) return;
           // Without a leader, a manager does not name its swarm, but it still names its node.
-          const needsIdentity = !outage || (outage.cause === 'lost-quorum' && this.#isUnverified(manager));
+          const needsIdentity = !outage || (lacksLeader(outage) && this.#isUnverified(manager));
           if (!needsIdentity) return fail(outage);
           const begun = this.#wall.now();
           const info = inner(fieldsOf(await manager.client.get('/info')), 'Swarm');
@@ -265,6 +265,8 @@ export class ManagerPool {
 }
 
 const rankOf = ({ cause }: Outage): number => CAUSES.indexOf(cause);
+const lacksLeader = ({ cause }: Outage): boolean => cause === 'lost-quorum' || cause === 'no-leader';
+const isAnswering = (outage: Outage): boolean => lacksLeader(outage) || outage.cause === 'stalled';
 
 function failureOf(error: unknown): Outage {
   if (error instanceof DaemonError) return outageOf(error);

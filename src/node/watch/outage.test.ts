@@ -218,7 +218,7 @@ describe('the event stream', () => {
   });
 });
 
-describe('a lost quorum', () => {
+describe('a missing leader', () => {
   it('is marked while requests hang, named when the manager names it, and over when a leader answers', async () => {
     const daemon = new FakeDaemon('m1');
     const { pass, stale } = await watch(daemon);
@@ -229,23 +229,34 @@ describe('a lost quorum', () => {
     await pass(8000);
     daemon.mode = { error: NO_LEADER };
     await pass(5000);
-    expect(stale()).toMatchObject({ cause: 'lost-quorum', reason: NO_LEADER, since: 8e6, lastGoodAt: 3e6 });
+    expect(stale()).toMatchObject({ cause: 'no-leader', reason: NO_LEADER, since: 8e6, lastGoodAt: 3e6 });
     await pass(60_000);
-    expect(stale()?.cause).toBe('lost-quorum');
+    expect(stale()?.cause).toBe('no-leader');
     daemon.mode = 'up';
     await pass(3000);
     expect(stale()).toBeNull();
   });
 
-  it("is named by the daemon's deadline error, and stays so while further requests hang", async () => {
+  it("is not concluded from the daemon's deadline error", async () => {
     const daemon = new FakeDaemon('m1');
-    const { pass, stale } = await watch(daemon);
+    const { swarm, pass } = await watch(daemon);
     daemon.mode = 'hanging';
     await pass(25_000);
     for (const response of daemon.hanging.splice(0)) answer(response, 504, { message: DEADLINE });
-    await until(() => stale()?.cause === 'lost-quorum');
     await pass(10_000);
-    expect(stale()).toMatchObject({ cause: 'lost-quorum', reason: DEADLINE });
+    expect(swarm.takeEvents().filter(({ kind }) => kind === 'watch.lost')).toMatchObject([
+      { data: { cause: 'stalled' } },
+    ]);
+  });
+
+  it('stays the cause while further requests hang', async () => {
+    const daemon = new FakeDaemon('m1');
+    const { pass, stale } = await watch(daemon);
+    daemon.mode = { error: NO_LEADER };
+    await pass(5000);
+    daemon.mode = 'hanging';
+    await pass(10_000);
+    expect(stale()?.cause).toBe('no-leader');
   });
 
   it('stays the cause while answers are late, until the manager has been silent for long', async () => {
@@ -255,7 +266,7 @@ describe('a lost quorum', () => {
     await pass(5000);
     daemon.mode = 'frozen';
     await pass(10_000);
-    expect(stale()?.cause).toBe('lost-quorum');
+    expect(stale()?.cause).toBe('no-leader');
     await pass(20_000);
     expect(stale()?.cause).toBe('unreachable');
   });
@@ -267,7 +278,7 @@ describe('a lost quorum', () => {
     daemon.server.on('connection', () => connections++);
     daemon.mode = { error: NO_LEADER };
     await pass(60_000);
-    expect([stale()?.cause, connections]).toEqual(['lost-quorum', 0]);
+    expect([stale()?.cause, connections]).toEqual(['no-leader', 0]);
   });
 
   it('is not suspected while a request may be waiting for a slow login', async () => {
@@ -289,7 +300,7 @@ describe('a lost quorum', () => {
     expect(swarm.takeEvents().filter(({ kind }) => kind === 'watch.lost')).toHaveLength(1);
   });
 
-  it('is seen in the node list of a leader that has not stepped down yet', async () => {
+  it('is a lost quorum if that shows in the node list of a leader that has not stepped down yet', async () => {
     const daemon = new FakeDaemon('m1');
     const { swarm, pass, stale } = await watch(daemon);
     daemon.nodes = [manager('m1'), manager('m2', 'unreachable'), manager('m3')];
@@ -298,6 +309,9 @@ describe('a lost quorum', () => {
     daemon.nodes[2] = manager('m3', 'unreachable');
     await pass(10_000);
     expect(stale()).toMatchObject({ cause: 'lost-quorum', reason: 'the leader reaches only 1 of 3 managers' });
+    daemon.mode = { error: NO_LEADER };
+    await pass(10_000);
+    expect(stale()?.cause).toBe('lost-quorum');
     expect(swarm.takeEvents().filter(({ kind }) => kind === 'watch.lost')).toHaveLength(1);
   });
 
@@ -348,13 +362,13 @@ describe('several managers', () => {
     expect([swarm.here, swarm.takeEvents().map(({ kind }) => kind)]).toEqual(['m2', ['watch.began']]);
   });
 
-  it('report the lost quorum that a survivor sees, rather than the dead daemon', async () => {
+  it('report the missing leader that a survivor sees, rather than the dead daemon', async () => {
     const [first, second] = [new FakeDaemon('m1'), new FakeDaemon('m2')];
     const { pass, stale } = await watch(first, second);
     first.mode = 'off';
     second.mode = { error: NO_LEADER };
     await pass(10_000);
-    expect(stale()).toMatchObject({ cause: 'lost-quorum', manager: 'm2' });
+    expect(stale()).toMatchObject({ cause: 'no-leader', manager: 'm2' });
   });
 
   it.each(['up', { error: NO_LEADER }] as const)('exclude a manager of another swarm that is %j', async (mode) => {

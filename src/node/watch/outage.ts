@@ -9,14 +9,16 @@ import type { DaemonError } from './daemon-client.ts';
 
 export type Outage = Pick<StaleView, 'cause' | 'reason'>;
 
-const NO_LEADER = /does not have a leader|deadline ?exceeded/i;
+/** A manager answers so after some seconds without a leader, however many managers are alive. */
+const NO_LEADER = /does not have a leader/i;
+const TIMED_OUT = /deadline ?exceeded/i;
 /** A manager answers so while it still forwards requests to a leader that has gone. */
 const LEADER_CHANGING = /code = (Unavailable|Canceled)|lost leader status|no elected cluster leader/i;
 
 export function outageOf({ status, message: reason }: DaemonError): Outage {
   if (status === null) return { cause: 'unreachable', reason };
-  if (NO_LEADER.test(reason)) return { cause: 'lost-quorum', reason };
-  return { cause: LEADER_CHANGING.test(reason) ? 'stalled' : 'refused', reason };
+  if (NO_LEADER.test(reason)) return { cause: 'no-leader', reason };
+  return { cause: TIMED_OUT.test(reason) || LEADER_CHANGING.test(reason) ? 'stalled' : 'refused', reason };
 }
 
 /** A leader that has lost its majority answers reads until it steps down, but its list of nodes shows the loss. */

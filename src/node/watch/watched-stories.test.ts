@@ -325,7 +325,8 @@ it('does not call the swarm healthy while a dead leader is not Down yet', () => 
 });
 
 it.each([
-  ['lost-quorum', /^The swarm has lost its quorum\. Last reported unreachable: n1\./],
+  ['lost-quorum', /^The leader has lost its quorum\. Last reported unreachable: n1\./],
+  ['no-leader', /^The manager at tcp:\/\/m1:2376 knows of no leader\. The managers may be electing/],
   ['stalled', /^The swarm does not respond\./],
   ['unreachable', /^No response from tcp:\/\/m1:2376\./],
   ['refused', /^The swarm cannot be read from tcp:\/\/m1:2376\./],

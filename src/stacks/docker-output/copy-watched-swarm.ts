@@ -23,7 +23,11 @@ export async function copyWatchedSwarm(
 ): Promise<SwarmCopy> {
   // The daemon would hang for 20 s, and might then only say "context deadline exceeded".
   if (outage === 'lost-quorum')
-    throw new Error(t`The swarm has lost its quorum. It can be copied when a majority of the managers is back.`);
+    throw new Error(
+      t`The leader has lost its quorum. The swarm can be copied when a majority of the managers is back.`,
+    );
+  if (outage === 'no-leader')
+    throw new Error(t`The watched manager knows of no leader. The swarm can be copied when it has one again.`);
   const read = async (path: string): Promise<unknown[]> => {
     const { status, body } = await get(path);
     if (status === 200 && Array.isArray(body)) return body;

@@ -13,7 +13,7 @@ export const words: Words<'quorum-lost'> = ({ figures, severity }) => {
   const { quorum, missing, disconnected, firewalled, forcing } = figures;
   const names = listOf([...new Set(missing.map(({ node }) => node))]);
   return {
-    symptom: quorum ? t`The swarm has no quorum, so it accepts no changes.` : t`The swarm has lost its quorum.`,
+    symptom: quorum ? t`The swarm has no quorum, so it accepts no changes.` : t`The leader has lost its quorum.`,
     cause: !quorum && names ? t`Last reported unreachable: ${names}.` : lossText(figures),
     details: sentences(
       names && !forcing && quorum && t`Missing: ${names}.`,

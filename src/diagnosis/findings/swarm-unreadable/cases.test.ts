@@ -6,6 +6,7 @@ import { CLUSTER } from '../rule.ts';
 
 // Only a watched swarm has this finding, so no move leads to it.
 test.each([
+  ['no-leader', /^The manager at m1 knows of no leader.*electing a leader/],
   ['stalled', /^The swarm does not respond.*electing a leader/],
   ['unreachable', /^No response from m1.*It failed/],
   ['refused', /^The swarm cannot be read from m1.*It failed/],

@@ -119,7 +119,9 @@ async function lostQuorumOverSsh(outage: Outage): Promise<void> {
   }
   const logins = slow.logins() - before;
   report.add(`over SSH, the cause only gets more specific, with ${logins} logins`, [
-    ...(/^(none,)?(stalled,)?lost-quorum$/.test(causes.join()) ? [] : [`the causes were: ${causes.join(', ')}`]),
+    ...(/^(none,)?(stalled,)?(lost-quorum|no-leader)$/.test(causes.join())
+      ? []
+      : [`the causes were: ${causes.join(', ')}`]),
     ...(logins <= MOST_LOGINS ? [] : [`at most ${MOST_LOGINS} are expected`]),
   ]);
 }
@@ -132,18 +134,26 @@ async function lostQuorum({ report, page, snapshot }: Outage): Promise<void> {
     () => (snapshot().stale ? [] : ['it is not stale']),
     NOTICE_SECONDS,
   );
-  await report.eventually('the cause is a lost quorum', () => unlessEqual(snapshot().stale?.cause, 'lost-quorum'));
+  // Only a survivor that was the leader can report the lost quorum itself.
+  await report.eventually('the cause is a lost quorum or a missing leader', () => {
+    const cause = snapshot().stale?.cause;
+    return cause === 'lost-quorum' ? [] : unlessEqual(cause, 'no-leader');
+  });
+  const named = snapshot().stale?.cause;
   const causes = new Set<string | undefined>();
   const sampler = setInterval(() => causes.add(snapshot().stale?.cause), 50);
   const failure = await copyWatchedSwarm((path) => page.get(path), snapshot().stale?.cause).then(
     () => 'none',
     (error: Error) => error.message,
   );
-  report.add('copying fails with the reason', /lost its quorum/.test(failure) ? [] : [`its error: ${failure}`]);
+  report.add(
+    'copying fails with the reason',
+    /lost its quorum|knows of no leader/.test(failure) ? [] : [`its error: ${failure}`],
+  );
   // Long enough for the watcher to try the dead managers again, whose errors must not replace the cause.
   await new Promise((resolve) => setTimeout(resolve, Math.max(5000, killedAt + 45_000 - wall.now())));
   clearInterval(sampler);
-  report.add('the cause stays a lost quorum', unlessEqual([...causes], ['lost-quorum']));
+  report.add(`the cause stays ${named}`, unlessEqual([...causes], [named]));
   const lastGoodAt = snapshot().stale?.lastGoodAt ?? Number.POSITIVE_INFINITY;
   report.add('the last picture stays, and is dated from before the loss', [
     ...unlessEqual(snapshot().nodes.length, nodes.length),

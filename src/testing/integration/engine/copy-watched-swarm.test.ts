@@ -72,9 +72,10 @@ describe('the copy of a watched swarm', () => {
     expect(notes).toEqual(['Masked values stay masked in the copies of these services: db.']);
   });
 
-  it('names a lost quorum at once, without waiting for the daemon to time out', async () => {
+  it('names a lost quorum or a missing leader at once, without waiting for the daemon to time out', async () => {
     const hang = () => new Promise<never>(() => {});
-    await expect(copyWatchedSwarm(hang, 'lost-quorum')).rejects.toThrow('The swarm has lost its quorum');
+    await expect(copyWatchedSwarm(hang, 'lost-quorum')).rejects.toThrow('The leader has lost its quorum');
+    await expect(copyWatchedSwarm(hang, 'no-leader')).rejects.toThrow('knows of no leader');
   });
 
   it("fails with the daemon's reason", async () => {

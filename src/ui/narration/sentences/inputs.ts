@@ -53,7 +53,9 @@ export const inputSentences: SentenceTable<InputPayloads> = {
 function outageText(cause: StaleCause): string {
   switch (cause) {
     case 'lost-quorum':
-      return t`The quorum is lost.`;
+      return t`The leader has lost its quorum.`;
+    case 'no-leader':
+      return t`The watched manager knows of no leader.`;
     case 'stalled':
       return t`The Docker daemon answers, but its requests about the swarm hang.`;
     case 'refused':

@@ -121,6 +121,7 @@ describe('the model of the Overview', () => {
 
   it.each([
     ['lost-quorum', 'Raft: quorum lost'],
+    ['no-leader', 'Raft: no known leader'],
     ['unreachable', 'Raft: state unknown'],
   ] as const)('names no leader and counts no managers while a watched swarm is stale: %s', (cause, title) => {
     const { nodes, raft } = modelOf({ ...watchedSwarm(), stale: staleView(cause) });

@@ -30,8 +30,8 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
     return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], isLone: false };
   }
   if (stale) {
-    const isLost = stale.cause === 'lost-quorum';
-    const titles = [isLost ? t`Raft: quorum lost` : t`Raft: state unknown`];
+    const unknown = stale.cause === 'no-leader' ? t`Raft: no known leader` : t`Raft: state unknown`;
+    const titles = [stale.cause === 'lost-quorum' ? t`Raft: quorum lost` : unknown];
     return { titles, hasQuorum: false, links: [], isLone: false };
   }
   const { members, needed, term, leader, staleLeader } = quorum;
