@@ -3,12 +3,12 @@
  * formatter_stats.go`.
  */
 
-import type { ContainerSummary } from '../../../docker/engine-api.ts';
+import type { ContainerSummary, EventMessage } from '../../../docker/engine-api.ts';
 import { formatBinarySize, formatDecimalSize } from '../../../lib/memory-bytes.ts';
-import type { ApiChunk } from '../../../protocol/api.ts';
+import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { type Listing, renderListing } from '../../table/listing.ts';
-import { describeError } from '../client.ts';
+import { describeError, filtersQuery, isNotFound, type OpenStream } from '../client.ts';
 import { anyArgs, type Command, type CommandContext } from '../command.ts';
 import { completeContainers } from '../completion.ts';
 import { listFormatFlag, noTruncFlag } from '../format-flag.ts';
@@ -55,13 +55,15 @@ interface Cpu {
 interface StatsRow {
   container: string;
   reading: StatsSample | null;
+  /** Its stream has ended, so only the name and id of `reading` still hold. */
+  isGone: boolean;
   isTruncated: boolean;
 }
 
 const known =
   (show: (reading: StatsSample) => string, unknown = '--') =>
-  ({ reading }: StatsRow): string =>
-    reading === null ? unknown : show(reading);
+  ({ reading, isGone }: StatsRow): string =>
+    reading === null || isGone ? unknown : show(reading);
 
 const statsListing: Listing<StatsRow> = {
   typeName: '*container.statsContext',
@@ -78,7 +80,7 @@ const statsListing: Listing<StatsRow> = {
     },
     MemPerc: { header: 'MEM %', value: known((reading) => `${memoryPercent(reading).toFixed(2)}%`) },
     MemUsage: { header: 'MEM USAGE / LIMIT', value: known(memoryText, '-- / --') },
-    Name: { header: 'NAME', value: known(({ name }) => name.slice(1)) },
+    Name: { header: 'NAME', value: ({ reading }) => reading?.name.slice(1) ?? '--' },
     NetIO: {
       header: 'NET I/O',
       value: known((reading) => pair(netBytes(reading, 'rx_bytes'), netBytes(reading, 'tx_bytes'))),
@@ -115,73 +117,139 @@ function netBytes({ networks = {} }: StatsSample, key: 'rx_bytes' | 'tx_bytes'):
 }
 
 async function showStats(context: CommandContext): Promise<number> {
-  const { api, args, flags, process } = context;
   const view = new StatsCollector(context);
-  if (args.length > 0) for (const name of args) await view.follow(name);
-  else {
-    const query = { all: flags.get(all) ? '1' : undefined };
-    const containers = await api.get<ContainerSummary[]>('/containers/json', query);
-    for (const { Id } of containers) await view.follow(Id);
-  }
-  if (view.failures.length > 0) {
-    view.close();
-    return context.fail(view.failures.join('\n'));
-  }
-  if (flags.get(noStream)) {
+  try {
+    if (context.args.length === 0) await view.followAll();
+    const failures = await view.followNamed(context.args);
+    if (failures.length > 0) return context.fail(failures.join('\n'));
+    if (!context.flags.get(noStream)) return await redraw(context, view);
     await view.complete();
     return view.print();
+  } finally {
+    view.close();
   }
+}
+
+async function redraw({ process, out }: CommandContext, view: StatsCollector): Promise<number> {
   while (!process.signal.aborted) {
     await process.host.clock.sleep(PERIOD_MS, process.signal);
-    if (process.stdout.terminal) context.out('\x1b[H');
+    if (!process.signal.aborted && !(await view.update())) return 0;
+    if (process.stdout.terminal) out('\x1b[H');
     const status = view.print('\x1b[K');
     if (status !== 0) return status;
-    if (process.stdout.terminal) context.out('\x1b[J');
+    if (process.stdout.terminal) out('\x1b[J');
   }
-  view.close();
   return interruptedStatus;
 }
 
 /** The newest reading of each container. */
 class StatsCollector {
-  /** The daemon's errors for unknown containers. */
-  readonly failures: string[] = [];
   #hasPrinted = false;
   readonly #context: CommandContext;
-  readonly #rows: StatsRow[] = [];
-  readonly #streams: { cancel(): void; done: Promise<void> }[] = [];
+  /** The rows in the order of the table, each with its stream. */
+  readonly #rows = new Map<StatsRow, OpenStream>();
+  /** The container events that the rows do not reflect yet. */
+  readonly #changes: EventMessage[] = [];
+  #events: OpenStream | null = null;
+  #haveEventsEnded = false;
 
   constructor(context: CommandContext) {
     this.#context = context;
   }
 
-  async follow(container: string): Promise<void> {
+  /** These rows stay, whatever happens to their containers. Resolves to the daemon's errors for unknown ones. */
+  async followNamed(names: readonly string[]): Promise<string[]> {
+    const failures: string[] = [];
+    for (const name of names) {
+      try {
+        await this.#follow(name);
+      } catch (error) {
+        const line = describeError(error);
+        if (line === null) throw error;
+        failures.push(line);
+      }
+    }
+    return failures;
+  }
+
+  /** Subscribes to the events before it lists the containers, so that it misses none that starts in between. */
+  async followAll(): Promise<void> {
     const { api, flags } = this.#context;
-    const row: StatsRow = { container, reading: null, isTruncated: !flags.get(noTruncFlag) };
-    this.#rows.push(row);
+    if (!flags.get(noStream)) {
+      const query = { filters: filtersQuery({ type: ['container'] }) };
+      this.#events = await api.stream('GET', '/events', { query }, (chunk) => {
+        if ('json' in chunk) this.#changes.push(chunk.json as EventMessage);
+      });
+      whenEnded(this.#events, () => {
+        this.#haveEventsEnded = true;
+      });
+    }
+    const containers = await api.get<ContainerSummary[]>('/containers/json', { all: flags.get(all) ? '1' : undefined });
+    for (const { Id } of containers) await this.#add(Id);
+  }
+
+  /** Adds and removes rows as the events say. Resolves to false if the daemon has closed the connection. */
+  async update(): Promise<boolean> {
+    if (this.#haveEventsEnded) {
+      await this.#events?.done.catch((error: unknown) => {
+        // Docker's client ends without an error when the daemon restarts.
+        if (!(error instanceof StreamError)) throw error;
+      });
+      return false;
+    }
+    const [appears, disappears] = this.#context.flags.get(all) ? ['create', 'destroy'] : ['start', 'die'];
+    for (const { Action, Actor } of this.#changes.splice(0)) {
+      if (Action === appears) await this.#add(Actor.ID);
+      else if (Action === disappears) this.#remove(Actor.ID);
+    }
+    return true;
+  }
+
+  #rowOf(id: string): StatsRow | undefined {
+    return [...this.#rows.keys()].find(({ container }) => container === id);
+  }
+
+  async #add(id: string): Promise<void> {
+    if (this.#rowOf(id)) return;
+    try {
+      await this.#follow(id);
+    } catch (error) {
+      // A container that has been removed meanwhile needs no row.
+      if (!isNotFound(error)) throw error;
+    }
+  }
+
+  #remove(id: string): void {
+    const row = this.#rowOf(id);
+    if (!row) return;
+    this.#rows.get(row)?.cancel();
+    this.#rows.delete(row);
+  }
+
+  async #follow(container: string): Promise<void> {
+    const { api, flags } = this.#context;
+    const row: StatsRow = { container, reading: null, isGone: false, isTruncated: !flags.get(noTruncFlag) };
     const take = (chunk: ApiChunk): void => {
       if ('json' in chunk) row.reading = chunk.json as StatsSample;
     };
     const query = { stream: flags.get(noStream) ? '0' : '1' };
-    try {
-      const stream = await api.stream('GET', `/containers/${container}/stats`, { query }, take);
-      stream.done.catch(() => undefined);
-      this.#streams.push(stream);
-    } catch (error) {
-      const line = describeError(error);
-      if (line === null) throw error;
-      this.failures.push(line);
-    }
+    const stream = await api.stream('GET', `/containers/${container}/stats`, { query }, take);
+    this.#rows.set(row, stream);
+    whenEnded(stream, () => {
+      row.isGone = !flags.get(noStream);
+    });
   }
 
   /** Resolves when every stats stream has ended. */
   async complete(): Promise<void> {
-    for (const { done } of this.#streams) await done;
+    for (const { done } of this.#rows.values()) await done;
   }
 
   /** `lineEnd` is the escape sequence that erases the rest of a previously longer line. */
   print(lineEnd = ''): number {
-    const text = renderListing(statsListing, this.#rows, { format: this.#context.flags.get(listFormatFlag) });
+    const text = renderListing(statsListing, [...this.#rows.keys()], {
+      format: this.#context.flags.get(listFormatFlag),
+    });
     if (!text.ok) return this.#context.fail(text.message);
     const isTerminal = this.#context.process.stdout.terminal !== null;
     this.#context.out(isTerminal ? text.value.replaceAll('\n', `${lineEnd}\n`) : text.value);
@@ -193,6 +261,12 @@ class StatsCollector {
   }
 
   close(): void {
-    for (const stream of this.#streams) stream.cancel();
+    this.#events?.cancel();
+    for (const stream of this.#rows.values()) stream.cancel();
   }
+}
+
+/** Calls back when the stream has ended or broken off. */
+function whenEnded({ done }: OpenStream, callback: () => void): void {
+  void done.then(callback, callback);
 }
