@@ -135,13 +135,19 @@ export function isTutorial(text: string): boolean {
   return fence > 0 && !/<<-? *['"]?\w|^services:/m.test(text.slice(0, fence));
 }
 
-/** Returns all that can be opened among several files. Their stack files count as one, and so do the parts of a swarm. */
-export function recogniseFolder(files: Readonly<Record<string, string>>): Recognised[] {
-  const all = Object.entries(files).flatMap(([path, text]) =>
+const recogniseEach = (files: Readonly<Record<string, string>>): Recognised[] =>
+  Object.entries(files).flatMap(([path, text]) =>
     recognise(text, path)
       .slice(0, 1)
       .map((kind) => ({ kind, path, text })),
   );
+
+const isScenarioIndex = ({ path }: Recognised): boolean => /(^|\/)index\.json$/.test(path);
+const isProse = ({ path }: Recognised): boolean => isMarkdownName(path) || /\.txt$/i.test(path);
+
+/** Returns all that can be opened among several files. Their stack files count as one, and so do the parts of a swarm. */
+export function recogniseFolder(files: Readonly<Record<string, string>>): Recognised[] {
+  const all = recogniseEach(files);
   const of = (...kinds: Kind[]): Recognised[] => all.filter(({ kind }) => kinds.includes(kind));
   // Source code and settings can look like any of these, so here the name counts too.
   const stacks = of('stack').filter(
@@ -151,10 +157,10 @@ export function recogniseFolder(files: Readonly<Record<string, string>>): Recogn
     .filter(({ path }) => /\.(jsonl?|txt|log|out)$/i.test(path))
     .map(({ text }) => text)
     .join('\n');
-  const scenarios = of('sheet').filter(({ path }) => /(^|\/)index\.json$/.test(path));
+  const scenarios = of('sheet').filter(isScenarioIndex);
   // Its other files are its steps and their assets.
   if (scenarios.length > 0) return scenarios;
-  const texts = of('sheet').filter(({ path }) => isMarkdownName(path) || /\.txt$/i.test(path));
+  const texts = of('sheet').filter(isProse);
   const sheets = texts.filter(
     ({ path, text }) =>
       (texts.length === 1 && isMarkdownName(path)) || /^readme\./i.test(path) || INSTRUCTION.test(text),
@@ -174,12 +180,25 @@ export function recogniseFolder(files: Readonly<Record<string, string>>): Recogn
 
 const NOT_A_PAGE = /(^|\/)(\.|(licen[cs]e|changelog|contributing|code_of_conduct|security)\.\w+$)/i;
 
-/** Returns null unless several pages have commands. */
-function wholeTutorial(texts: readonly Recognised[], files: Readonly<Record<string, string>>): Recognised | null {
+/** Returns no pages unless several have commands. */
+function tutorialPages(texts: readonly Recognised[]): Recognised[] {
   const pages = texts.filter(
     ({ path, text }) => (isMarkdownName(path) || INSTRUCTION.test(text)) && !NOT_A_PAGE.test(path),
   );
-  if (pages.length > MAX_PAGES || pages.filter(({ text }) => /\bdocker[ -][a-z]/.test(text)).length < 2) return null;
+  return pages.filter(({ text }) => /\bdocker[ -][a-z]/.test(text)).length < 2 ? [] : pages;
+}
+
+/** Returns the number of pages if only that keeps the files from being one tutorial, and otherwise null. */
+export function excessivePageCount(files: Readonly<Record<string, string>>): number | null {
+  if (Object.keys(files).length <= MAX_PAGES) return null;
+  const sheets = recogniseEach(files).filter(({ kind }) => kind === 'sheet');
+  const { length } = sheets.some(isScenarioIndex) ? [] : tutorialPages(sheets.filter(isProse));
+  return length > MAX_PAGES ? length : null;
+}
+
+function wholeTutorial(texts: readonly Recognised[], files: Readonly<Record<string, string>>): Recognised | null {
+  const pages = tutorialPages(texts);
+  if (pages.length === 0 || pages.length > MAX_PAGES) return null;
   const [path = '', ...others] = inReadingOrder(
     files,
     pages.map((page) => page.path),

@@ -116,3 +116,9 @@ test("the running cluster's first host stays the one that leads", () => {
   });
   expect(setup.hosts).toEqual(['node1', 'node2']);
 });
+
+test('an index of too many pages is refused with the limit, not cut', async () => {
+  const steps = Array.from({ length: 101 }, (_, index) => ({ text: `${index}.md` }));
+  const index = readScenarioIndex(JSON.stringify({ details: { steps } }))!;
+  await expect(scenarioPages(index, 'file:///index.json', () => 'text')).rejects.toThrow('at most 100 pages');
+});

@@ -24,7 +24,7 @@ export function readScenarioIndex(text: string): ScenarioIndex | null {
     .flat()
     .map((step) => ({ path: textOf(fieldsOf(step).text), title: textOf(fieldsOf(step).title) }))
     .filter(({ path }) => path !== '');
-  return listed.length > 0 ? { title: textOf(title), steps: listed.slice(0, MAX_PAGES) } : null;
+  return listed.length > 0 ? { title: textOf(title), steps: listed } : null;
 }
 
 /** `location` is that of the index. `read` resolves to undefined for a page that is missing. */
@@ -33,6 +33,9 @@ export async function scenarioPages(
   location: string,
   read: (location: string) => Promise<string | undefined> | string | undefined,
 ): Promise<SheetPage[]> {
+  const count = steps.length;
+  if (count > MAX_PAGES)
+    throw new Error(t`index.json names ${count} pages, but a tutorial can have at most ${MAX_PAGES} pages.`);
   return Promise.all(
     steps.map(async ({ path, title: own }, index) => {
       const { href } = new URL(`./${path}`, location);

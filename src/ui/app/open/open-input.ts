@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import {
   bareJson,
+  excessivePageCount,
   isMarkdownName,
   isTutorial,
   isYamlName,
@@ -9,6 +10,7 @@ import {
   recognise,
   recogniseFolder,
 } from '../../../course/opening/recognise.ts';
+import { MAX_PAGES } from '../../../course/sheets/tutorial-pages.ts';
 import { bytesOf } from '../../../lib/blob-bytes.ts';
 import { decodeTextOrNull } from '../../../lib/decode-text.ts';
 import { retrying } from '../../../lib/retry.ts';
@@ -94,14 +96,19 @@ async function textOf({ path, file }: ChosenFile): Promise<string | null> {
 }
 
 function openOneOf(found: readonly Recognised[], origin: Origin, signal: AbortSignal): Promise<unknown> | false {
-  if (found.length === 1) return open(found[0]!, origin, signal);
-  if (found.length > 1)
+  const count = origin.folder ? excessivePageCount(origin.folder.files) : null;
+  const limit =
+    count === null ? null : t`This folder has ${count} pages, but a tutorial can have at most ${MAX_PAGES}.`;
+  if (found.length === 1 && !limit) return open(found[0]!, origin, signal);
+  if (found.length > 0)
     return ask(
-      t`What do you want to open?`,
+      [...(limit ? [limit] : []), t`What do you want to open?`].join(' '),
       found.map((one) => ({ ...describe(one), step: (next) => open(one, origin, next) })),
     );
   const list = origin.folder?.skipped.join('; ');
-  const refusal = t`Swarmscope finds nothing to open in this: no Compose file with “services:”, no tutorial, no list of nodes, and none of its own files or links.`;
+  const refusal =
+    limit ??
+    t`Swarmscope finds nothing to open in this: no Compose file with “services:”, no tutorial, no list of nodes, and none of its own files or links.`;
   throw new Error([refusal, ...(list ? [t`Skipped: ${list}.`] : []), t`Your cluster was kept as it was.`].join(' '));
 }
 
