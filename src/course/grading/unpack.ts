@@ -10,7 +10,7 @@ import { isSystemFile } from './system-file.ts';
 export interface Limits {
   files: number;
   fileBytes: number;
-  /** The size of one zip file, and also that of all files together once they are unpacked. */
+  /** The size of all chosen zip files together, and also that of all files together once they are unpacked. */
   totalBytes: number;
 }
 
@@ -36,6 +36,7 @@ export async function* unpacked(
   const queue = chosen.map(({ path, file }) => ({ path, size: file?.size ?? 0, open: () => file, depth: 0 }));
   let files = 0;
   let bytes = 0;
+  let zippedBytes = 0;
   for (const { path: file, size, open, depth } of queue) {
     if (file.endsWith('/') || file.split('/').some(isSystemFile)) continue;
     const isZip = /\.zip$/i.test(file) && depth < MAX_DEPTH;
@@ -45,7 +46,8 @@ export async function* unpacked(
     }
     files += 1;
     if (!isZip || depth > 0) bytes += size;
-    if (files > limits.files || bytes > limits.totalBytes) {
+    else zippedBytes += size;
+    if (files > limits.files || Math.max(bytes, zippedBytes) > limits.totalBytes) {
       const megabytes = limits.totalBytes / 1_000_000;
       const most = limits.files;
       yield {

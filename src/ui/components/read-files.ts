@@ -7,6 +7,8 @@ import { type ChosenFile, SKIPPED_FOLDERS } from './chosen-files.ts';
 export const MAX_FILE_BYTES = 500_000;
 export const MAX_TOTAL_BYTES = 5_000_000;
 const MAX_FILES = 1000;
+/** A file has to be read to tell that it is not text, so this also counts the files that are then skipped. */
+const MAX_READ_BYTES = 100_000_000;
 
 export interface ReadFiles {
   files: Record<string, string>;
@@ -28,6 +30,7 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
   const skipped = new Map<Reason, Set<string>>();
   const skip = (reason: Reason, path: string) => skipped.set(reason, (skipped.get(reason) ?? new Set()).add(path));
   let total = 0;
+  let read = 0;
   for (const { path, file } of ordered) {
     const folders = path.split('/').slice(0, -1);
     const folder = folders.find((part) => SKIPPED_FOLDERS.includes(part));
@@ -35,7 +38,9 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
     else if (isEssential(path)) texts.push([path, await readEssential(path, file)]);
     else if (file && file.size > MAX_FILE_BYTES) skip('large', path);
     else if (texts.length >= MAX_FILES || total + (file?.size ?? 0) > MAX_TOTAL_BYTES) skip('limit', path);
+    else if (read + (file?.size ?? 0) > MAX_READ_BYTES) skip('limit', path);
     else {
+      read += file?.size ?? 0;
       const bytes = await bytesOf(file);
       const text = bytes && decodeTextOrNull(bytes);
       if (!bytes) skip('unreadable', path);

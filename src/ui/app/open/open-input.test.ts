@@ -29,3 +29,38 @@ test.each(['docker ps', 'docker run nginx'])(
 test('a folder of 100 pages is within the limit', async () => {
   expect(await answerTo(pages(100, 'docker swarm init'))).toBe('What do you want to open?');
 });
+
+/** A file that states a size without taking the memory. */
+class LargeFile extends Blob {
+  isReadWhole = false;
+
+  constructor(start: string, size: number) {
+    super([start]);
+    Object.defineProperty(this, 'size', { value: size });
+  }
+
+  override arrayBuffer(): Promise<ArrayBuffer> {
+    this.isReadWhole = true;
+    return super.arrayBuffer();
+  }
+}
+
+test.each([
+  ['film.mp4', '\0\0', 90e6, 'film.mp4 is larger than 20 MB'],
+  ['server.log', 'GET /', 21e6, 'server.log is larger than 20 MB'],
+  ['work.json', '{"swarmscope":2,', 101e6, 'work.json is larger than 100 MB'],
+  ['class.zip', 'PK', 301e6, 'class.zip is larger than'],
+])('%s is refused by its size before it is read', async (path, start, size, refusal) => {
+  const file = new LargeFile(start, size);
+  expect(await answerTo([{ path, file }])).toContain(refusal);
+  expect(file.isReadWhole).toBe(false);
+});
+
+test.each([
+  ['zip', 200e6, 1],
+  ['png', 500e3, 200],
+])('of a folder with many %s files, only a limited amount is read', async (extension, size, most) => {
+  const files = Array.from({ length: 300 }, () => new LargeFile('\0', size));
+  await answerTo(files.map((file, index) => ({ path: `all/${index}.${extension}`, file })));
+  expect(files.filter(({ isReadWhole }) => isReadWhole)).toHaveLength(most);
+});

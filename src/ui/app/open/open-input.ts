@@ -6,13 +6,14 @@ import {
   isMarkdownName,
   isTutorial,
   isYamlName,
+  type Kind,
   type Recognised,
   recognise,
   recogniseFolder,
 } from '../../../course/opening/recognise.ts';
 import { MAX_PAGES } from '../../../course/sheets/tutorial-pages.ts';
 import { bytesOf } from '../../../lib/blob-bytes.ts';
-import { decodeTextOrNull } from '../../../lib/decode-text.ts';
+import { decodeTextOrNull, decodeUtf8 } from '../../../lib/decode-text.ts';
 import { retrying } from '../../../lib/retry.ts';
 import { fetchLinked } from '../../actions/fetch-text.ts';
 import { openSession } from '../../actions/share-link.ts';
@@ -28,6 +29,10 @@ import { type Answer, ask, run, useOpen } from '../new-cluster/open-state.ts';
 import { openLink } from './open-link.ts';
 
 const MAX_MEGABYTES = 100;
+/** No reader accepts more than this, except those of `LARGE_KINDS`, which the start of a file reveals. */
+const USUAL_MEGABYTES = 20;
+const LARGE_KINDS: readonly Kind[] = ['cluster', 'link', 'cast'];
+const HEAD_BYTES = 4096;
 const MAX_FETCHED_BYTES = 4_000_000;
 
 /** The files that a text came with, or the address that served it. */
@@ -86,9 +91,23 @@ function typed(kind: 'stack' | 'swarm'): string {
   return recognise(text).includes(kind) ? text : '';
 }
 
+/** Rejects if no reader would accept a file of this size. Reads at most its start. */
+async function checkSize(path: string, file: Blob): Promise<void> {
+  if (file.size > MAX_MEGABYTES * 1e6) throw new Error(t`${path} is larger than ${MAX_MEGABYTES} MB.`);
+  if (file.size <= USUAL_MEGABYTES * 1e6) return;
+  const bytes = await bytesOf(file.slice(0, HEAD_BYTES));
+  if (!bytes) throw new Error(t`${path} cannot be read.`);
+  // The cut may split a character, which only the lenient decoder accepts.
+  const head = decodeTextOrNull(bytes) ?? decodeUtf8(bytes);
+  if (!recognise(head, path).some((kind) => LARGE_KINDS.includes(kind)))
+    throw new Error(
+      t`${path} is larger than ${USUAL_MEGABYTES} MB, and is neither a saved cluster nor a terminal recording.`,
+    );
+}
+
 /** Resolves to null if the file is not text. */
 async function textOf({ path, file }: ChosenFile): Promise<string | null> {
-  if (file && file.size > MAX_MEGABYTES * 1e6) throw new Error(t`This file is too large.`);
+  if (file) await checkSize(path, file);
   const bytes = await bytesOf(file);
   if (!bytes) throw new Error(t`${path} cannot be read.`);
   const text = decodeTextOrNull(bytes);
