@@ -6,6 +6,7 @@
 import { LABEL_PREFIX, settingNamed, validateSetting } from '../../docker/behaviour/labels.ts';
 import { SETTINGS, type Setting } from '../../docker/behaviour/settings.ts';
 import { mistakeIn, VISIT_FIELDS, type Visit } from '../../docker/behaviour/visits.ts';
+import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
 import { PROBLEM_IDS } from '../../protocol/stack-problems.ts';
 import { closed, listOf, type } from './schema-builders.ts';
 import { SourcePositions } from './source-positions.ts';
@@ -58,6 +59,7 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void, t
   const services = [...(isMapping(section) ? section : [])].flatMap(([name, service]) =>
     isMapping(service) && service.has(BLOCK) ? [{ name, block: service.get(BLOCK)! }] : [],
   );
+  warnOfNearMisses(file, services.length > 0, warn);
   if (file.has(BLOCK) && services.length === 0)
     warn(`"${BLOCK}" has no effect at the top level: put it inside a service, next to its image`);
   else if (acceptedIn(file.get(BLOCK)).some((one) => !services.some(({ block }) => acceptedIn(block).includes(one))))
@@ -83,6 +85,32 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void, t
       if (adds && !counted.includes(adds))
         warn(`services.${name}.${BLOCK}.visits.${index} adds ${adds}, but the visits count only ${counted.join(', ')}`);
   return null;
+}
+
+/** The keys in these sections are names that the user has chosen. */
+const USER_KEYS = /^(x-.*|environment|labels|annotations|args|options|driver_opts|sysctls|extra_hosts|depends_on)$/;
+
+/** Case and punctuation are ignored, and so are up to two typos. */
+const resemblesBlock = (key: string): boolean =>
+  key.startsWith('x-') && suggestSpellings(key.slice(2).toLowerCase().replace(/[\W_]/g, ''), ['swarmscope']).length > 0;
+
+/** Docker accepts any `x-` field, so nothing else reports a block that is misspelt or indented too far. */
+function warnOfNearMisses(file: Mapping, hasBlocks: boolean, warn: (message: string) => void): void {
+  const visit = (mapping: Mapping, path: string, isService: boolean): void => {
+    for (const [key, value] of mapping) {
+      if (!resemblesBlock(key)) {
+        if (isMapping(value) && !USER_KEYS.test(key)) visit(value, `${path}.${key}`, false);
+      } else if (!isService) warn(`${path}.${key} is ignored: put "${BLOCK}" next to the service's image`);
+      else if (key !== BLOCK) warn(`${path}.${key} is ignored: did you mean "${BLOCK}"?`);
+    }
+  };
+  const section = file.get('services');
+  for (const [name, service] of isMapping(section) ? section : [])
+    if (isMapping(service)) visit(service, `services.${name}`, true);
+  // In a file that has blocks, a similar field at the top level is probably their anchor.
+  for (const key of hasBlocks ? [] : file.keys())
+    if (key !== BLOCK && resemblesBlock(key))
+      warn(`"${key}" is ignored: did you mean "${BLOCK}" inside a service, next to its image?`);
 }
 
 /** Returns each acceptance as a text, because a block that is used through an anchor is a copy. */

@@ -39,6 +39,22 @@ describe('reports each problem at its line', () => {
       'services:\n  web:\n    image: a\nx-swarmscope:\n  ports: [80]\n',
       '4 warning: "x-swarmscope" has no effect at the top level: put it inside a service, next to its image',
     ],
+    ...['x-swarmScope', 'x-swarm-scope', 'x-swarm_scope', 'x-swarmscop', 'x-swramscope', 'x-SWARMSCOPES'].map(
+      (key): [string, string, string] => [
+        `the near miss ${key}`,
+        `services:\n  web:\n    image: a\n    ${key}:\n      ports: [80]\n`,
+        `4 warning: services.web.${key} is ignored: did you mean "x-swarmscope"?`,
+      ],
+    ),
+    [
+      'a near miss outside a service',
+      'services:\n  web:\n    image: a\nx-swarmScope:\n  ports: [80]\n',
+      '4 warning: "x-swarmScope" is ignored: did you mean "x-swarmscope" inside a service, next to its image?',
+    ],
+    [
+      'nothing of other extensions, or of an anchor with a similar name',
+      'x-swarmscope-a: &a\n  ports: [80]\nservices:\n  web:\n    image: a\n    x-swarm: 1\n    x-swarmscope: *a\n',
+    ],
     [
       'a wrong type',
       'services:\n  web:\n    image: nginx\n    ports: 80\n',
