@@ -215,3 +215,10 @@ test("a lesson's link resumes an autosave without those times @long", async ({ p
   await expect(tab.lesson.region).toContainText('This is the cluster at the end of this step');
   await expect(await tab.myWork()).toHaveText([/Lesson, step/, /Cluster.*kill node3/]);
 });
+
+test('My work lists the lesson of an earlier release by its title @long', async ({ page, context }) => {
+  const sample = 'src/testing/testdata/saved-2dd8a4c0/2-puzzle-autosave.json';
+  await restoreStorage(page, JSON.parse(readFileSync(sample, 'utf8')));
+  const tab = await new UsedProfile(context).open('./?lesson=drain');
+  await expect((await tab.myWork()).filter({ hasNotText: 'This tab shows it' }).first()).toHaveText(/^Split the vote/);
+});

@@ -11,6 +11,7 @@ import { closeDialog } from '../../../state/dialog.ts';
 import { useOpening } from '../../../state/opening.ts';
 import { storedWork } from '../../../state/stored-work.ts';
 import { call } from '../../../state/worker-client.ts';
+import { withLessonTitles } from './lesson-titles.ts';
 import { WorkRow } from './work-row.tsx';
 
 const SHOWN_AT_FIRST = 8;
@@ -21,7 +22,14 @@ export function WorkList(): JSX.Element {
   const [showsAll, setShowsAll] = useState(false);
   const current = useCluster((state) => state.entry);
   const report = ({ message }: Error): void => setFailure(message);
-  const refresh = (): Promise<void> => storedWork().then((work) => setAll(work.filter(hasWork)), report);
+  const refresh = (): Promise<void> =>
+    storedWork()
+      .then(async (stored) => {
+        const work = stored.filter(hasWork);
+        // The work can still be opened if the course does not load.
+        setAll((await withLessonTitles(work).catch(report)) ?? work);
+      })
+      .catch(report);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the list is read again when another cluster is shown.
   useEffect(() => void refresh(), [current]);
   const alert = <Alert message={failure} className="mb-2 font-semibold text-danger" />;

@@ -31,8 +31,7 @@ export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element 
   const { activity } = recordIn(work.view);
   const [isAsking, setAsking] = useState(false);
   const Icon = ICONS[activity.kind];
-  // Earlier releases saved only the id of a lesson.
-  const title = String(work.view.title || ('lesson' in activity && activity.lesson) || work.title);
+  const title = String(work.view.title || work.title);
   // In a lesson, the last action may be the fault that the student has to find.
   const action = activity.kind === 'lesson' || activity.kind === 'homework' ? null : work.lastAction;
   const remark = remarkOn(work, isOpen);

@@ -1,0 +1,20 @@
+/** Earlier releases saved only the id of a lesson, so My work looks up its title. */
+import { retrying } from '../../../../lib/retry.ts';
+import type { AutosaveSummary } from '../../../../protocol/autosave.ts';
+import { recordIn } from '../../../state/activity/record.ts';
+
+function untitledLessonIn({ view }: AutosaveSummary): string | null {
+  const { activity } = recordIn(view);
+  return !view.title && activity.kind === 'lesson' ? activity.lesson : null;
+}
+
+/** Loads the course only if a title is missing. A lesson that no longer exists stays without one. */
+export async function withLessonTitles(all: AutosaveSummary[]): Promise<AutosaveSummary[]> {
+  if (!all.some(untitledLessonIn)) return all;
+  const { lessonWithId } = await retrying(() => import('../../../player/store/lesson-lookup.ts'));
+  return all.map((work) => {
+    const id = untitledLessonIn(work);
+    const title = id && lessonWithId(id)?.title;
+    return title ? { ...work, view: { ...work.view, title } } : work;
+  });
+}
