@@ -3,11 +3,24 @@ import { expect } from '@playwright/test';
 import { rightAnswers, type Step, solutionOf } from '../src/course/format/lesson.ts';
 import { scoreOf } from '../src/course/grading/score.ts';
 import { paths } from '../src/course/outline.ts';
+import type { Snapshot } from '../src/protocol/snapshot.ts';
 import { courseLessons } from '../src/testing/lessons/course-files.ts';
 import { LessonColumn } from './support/lesson-column.ts';
-import { test } from './support/swarm-page.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
-async function takeStep(column: LessonColumn, step: Step, isScored: boolean): Promise<void> {
+/**
+ * `docker node` reads a node and then writes it. If the leader marks a dead node Down in between, the write fails with
+ * "update out of sequence", as in a real swarm. The page plays by the wall clock, so a click could hit that moment.
+ */
+function couldConflict(commands: readonly string[], { machines, nodes, quorum }: Snapshot): boolean {
+  const names = commands
+    .filter((one) => /docker node (demote|promote|update) /.test(one))
+    .flatMap((one) => one.split(' '));
+  const dead = machines.filter(({ name, power }) => !power && names.includes(name)).map(({ name }) => name);
+  return Boolean(quorum?.leader) && nodes.some(({ machine, state }) => dead.includes(machine) && state !== 'down');
+}
+
+async function takeStep(swarm: SwarmPage, column: LessonColumn, step: Step, isScored: boolean): Promise<void> {
   const advanceWhile = (selector: string): Promise<void> =>
     column.advanceUntil(async () => (await column.region.locator(selector).count()) === 0);
   await expect(column.step).toHaveText(step.title);
@@ -17,6 +30,8 @@ async function takeStep(column: LessonColumn, step: Step, isScored: boolean): Pr
   if (!step.solution) {
     const buttons = column.region.locator('[data-move]');
     await expect(buttons).toHaveCount(solutionOf(step).length);
+    const commands = solutionOf(step).flatMap((move) => (move.kind === 'command' ? move.command : []));
+    await column.advanceUntil(async () => !couldConflict(commands, await swarm.snapshot()));
     for (const button of await buttons.all()) {
       await button.press('Enter');
       await advanceWhile('[data-move][aria-busy=true]');
@@ -40,7 +55,7 @@ for (const lesson of lessons) {
     const column = new LessonColumn(swarm);
     await column.open(lesson.id);
     for (const step of lesson.steps)
-      await test.step(step.title, () => takeStep(column, step, lesson.pass !== undefined));
+      await test.step(step.title, () => takeStep(swarm, column, step, lesson.pass !== undefined));
     // Show me earns no points, so a test is passed only if its questions are enough.
     const work = lesson.steps.map(({ predict }) => (predict ? { answer: rightAnswers(predict) } : {}));
     const { isPassed } = scoreOf(lesson, Object.fromEntries(work.entries()));
