@@ -117,7 +117,7 @@ test('on a phone, the intro covers nothing that it asks for @long', async ({ swa
   await lesson.open('ten-minutes');
   for (const controls of [[], [], [answer, move], []]) await next(...controls);
 
-  await test.step('Read on stands below the text, and a label is explained while it is shown', async () => {
+  await test.step('Read on stands below the text, and the caption alone narrates', async () => {
     await page.setViewportSize({ ...phoneSize, height: 500 });
     await expect(lesson.button('Read on')).toBeVisible();
     const text = await boxOf(lesson.region.locator('[data-step-text]'));
@@ -125,11 +125,10 @@ test('on a phone, the intro covers nothing that it asks for @long', async ({ swa
     await page.setViewportSize(phoneSize);
     await answer.click();
     await expect(move).toBeVisible();
-    await expect.soft(lesson.region).not.toContainText('managers still count');
     await move.click();
-    await expect(lesson.region).toContainText('managers still count');
+    await expect(swarm.stage).toContainText('Powered off');
+    await expect(lesson.region).not.toContainText('Hint:');
     await lesson.advanceUntilDone();
-    await expect.soft(lesson.region).not.toContainText(/managers still count|Unknown/);
   });
   for (const controls of [[], [move], [answer]]) await next(...controls);
 

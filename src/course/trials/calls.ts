@@ -14,6 +14,9 @@ const API_TIMEOUT = 30 * SECOND;
 /** A trial cannot be carried out. Its verdict is then unknown, and the message says why. */
 export class TrialError extends Error {}
 
+/** A trial has found that its check does not hold, and ends early. */
+export class TrialFailure extends Error {}
+
 export async function connect(
   { runner: { driver } }: Sandbox,
   origin: CallOrigin,

@@ -9,7 +9,7 @@ import { GOAL_CRITERIA } from '../../stacks/failure-test/criteria.ts';
 import { runFailureTest } from '../../stacks/failure-test/failure-test.ts';
 import { managerOf, standingsOf } from '../../stacks/failure-test/standing.ts';
 import type { TrialCheck } from '../format/check.ts';
-import { TrialError } from './calls.ts';
+import { TrialFailure } from './calls.ts';
 import { readObject } from './inspect-trial.ts';
 
 /** The test takes these on trust, so a learner could declare a problem away. */
@@ -33,7 +33,7 @@ export async function tryFailures(
   return { holds: false, saw: `${count} ${title}: ${failures[0]?.symptom ?? ''}` };
 }
 
-/** Throws `TrialError`. */
+/** Throws `TrialFailure`. */
 async function refuseClaims(sandbox: Sandbox): Promise<void> {
   const snapshot = sandbox.world.snapshot();
   for (const { service, live } of standingsOf(snapshot).values()) {
@@ -47,6 +47,6 @@ async function refuseClaims(sandbox: Sandbox): Promise<void> {
     }
     const setting = CLAIMS.find((one) => LABEL_PREFIX + one in labels);
     if (setting)
-      throw new TrialError(t`${name} has the simulator's setting \`${setting}\`, which this goal does not allow.`);
+      throw new TrialFailure(t`${name} has the simulator's setting \`${setting}\`, which this goal does not allow.`);
   }
 }

@@ -11,7 +11,7 @@ import { createYield, SECOND } from '../../sandbox/copy/trial.ts';
 import { standingsOf } from '../../stacks/failure-test/standing.ts';
 import type { TrialCheck } from '../format/check.ts';
 import { taskLoadsOf } from '../goals/state-checks.ts';
-import { requireTasks, TrialError } from './calls.ts';
+import { requireTasks, TrialError, TrialFailure } from './calls.ts';
 
 type LoadCheck = Extract<TrialCheck, { serves: number }>;
 
@@ -86,14 +86,15 @@ async function settle(sandbox: Sandbox): Promise<void> {
   }
 }
 
-/** Throws `TrialError` if the learner has made the requests cheaper or the nodes larger. */
+/** Throws `TrialFailure` if the learner has made the requests cheaper or the nodes larger. */
 function requireAssumptions({ work = [], cores = Infinity }: LoadCheck, snapshot: Snapshot): void {
   for (const { name, cpus, nodeId } of snapshot.machines)
-    if (nodeId && cpus > cores) throw new TrialError(t`${name} has ${cpus} cores, but this goal allows only ${cores}.`);
+    if (nodeId && cpus > cores)
+      throw new TrialFailure(t`${name} has ${cpus} cores, but this goal allows only ${cores}.`);
   for (const { service: name, cpu } of work) {
     const costly = taskLoadsOf(name, snapshot).filter(({ cost }) => cost >= SETTINGS.cpu.parse(cpu)!);
     if (costly.length < requireTasks(name, snapshot).length)
-      throw new TrialError(t`${name} must keep its cost, the label \`swarmscope.cpu=${cpu}\`.`);
+      throw new TrialFailure(t`${name} must keep its cost, the label \`swarmscope.cpu=${cpu}\`.`);
   }
 }
 

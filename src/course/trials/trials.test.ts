@@ -93,7 +93,9 @@ test.each([
   [{ failureTest: 'passes' }, false, 'experiments fail'],
 ])('%j', async (check, holds, saw) => {
   const { eventHash } = player.world;
-  expect(await runTrial(readTrial(check), player.sandbox)).toEqual({ holds, saw: expect.stringContaining(saw) });
+  const isUnknown = /There is no service|not found/.test(saw) || undefined;
+  const verdict = await runTrial(readTrial(check), player.sandbox);
+  expect(verdict).toEqual({ holds, saw: expect.stringContaining(saw), isUnknown });
   expect(player.world.eventHash).toBe(eventHash);
 });
 

@@ -10,7 +10,7 @@ import { faultLabel } from '../format/fault-text.ts';
 import { checkSchema } from '../format/lesson-schema.ts';
 import { type Move, moveOf, withRoles } from '../format/move.ts';
 import type { StepState } from '../goals/step-watch.ts';
-import { askDaemon, liveTasks, requireTasks, TrialError } from './calls.ts';
+import { askDaemon, liveTasks, requireTasks, TrialError, TrialFailure } from './calls.ts';
 import { tryFailures } from './failure-trial.ts';
 import { tryInspect } from './inspect-trial.ts';
 import { tryLoad } from './load-trial.ts';
@@ -22,9 +22,6 @@ const REPLACEMENT_SECONDS = 90;
 /** The learner is told of this many actions. More are a script, which means nothing to them. */
 const MOST_ACTIONS = 2;
 const MARKER = '.swarmscope-marker';
-
-/** A check asks that none of its actions fails, so this is a verdict and not an obstacle to one. */
-class FailedAction extends Error {}
 
 /** Throws `CallError`. */
 export function readTrial(check: unknown): TrialCheck {
@@ -44,7 +41,7 @@ export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Ve
     if ('keepsData' in check) return await tryData(check, sandbox);
     return await ('after' in check ? tryActions(check, sandbox) : tryFailures(check, sandbox));
   } catch (error) {
-    if (error instanceof FailedAction) return { holds: false, saw: error.message };
+    if (error instanceof TrialFailure) return { holds: false, saw: error.message };
     const isExpected = error instanceof TrialError || error instanceof ImpossibleMove || error instanceof CallError;
     if (isExpected) return { holds: false, saw: error.message, isUnknown: true };
     throw error;
@@ -61,7 +58,7 @@ export class TrialPlayer extends MovePlayer {
     });
   }
 
-  /** Returns the words for what was done. Throws `FailedAction` if a command fails. */
+  /** Returns the words for what was done. Throws `TrialFailure` if a command fails. */
   async playAll(actions: readonly string[]): Promise<string> {
     const start = this.world.snapshot();
     for (const [, service] of actions.join().matchAll(/\{\{host:([\w.-]+)\}\}/g)) requireTasks(service!, start);
@@ -70,7 +67,7 @@ export class TrialPlayer extends MovePlayer {
       const result = await this.play(move);
       if (!result || result.exit === 0) continue;
       const [command, message] = [actionText(move), result.screen.findLast(isMessage) ?? ''];
-      throw new FailedAction(t`Tried on a copy: ${command} fails. ${message}`);
+      throw new TrialFailure(t`Tried on a copy: ${command} fails. ${message}`);
     }
     const texts = moves.flatMap((move) => actionText(move) || []);
     return [...new Set(texts.length > MOST_ACTIONS ? [texts[0], t`and further steps`] : texts)].join(', ');

@@ -73,12 +73,13 @@ export class PacedLesson extends BareTab {
     await ending;
   }
 
-  /** Answers the step's question, plays its solution, and presses Next. */
-  async solveStep() {
+  /** Answers the step's question, plays its solution, and presses Next. A patient student watches each story to its end. */
+  async solveStep({ isPatient = false } = {}) {
     const { step } = this.page.shown();
     await this.until('the step is open', ({ isBusy }) => !isBusy);
     this.page.answer();
     for (const move of solutionOf(step)) {
+      if (isPatient) await this.until('the story ends', ({ story }) => !story || story.phase.is === 'recap');
       if (move.kind !== 'wait') await this.wait(READING_SECONDS);
       await this.play(move);
     }

@@ -20,6 +20,16 @@ for (const id of outline.flatMap(({ lessons }) => lessons))
     expect([...tab.remarks]).toEqual([]);
   });
 
+test.for(outline.flatMap(({ lessons }) => lessons).filter(isEssential))(
+  'in %s, a pause after each story raises none either',
+  { tags: ['long'] },
+  async (id) => {
+    tab = await PacedLesson.open(code, id);
+    while (tab.page.shown().step) await tab.solveStep({ isPatient: true });
+    expect([...tab.remarks]).toEqual([]);
+  },
+);
+
 const CREATE_WEB = 'node1: docker service create --name web --replicas 2 -p 80:80 traefik/whoami';
 
 /** Returns the seconds from the end of the story, or from its getting stuck, until the hint appears. */
@@ -30,6 +40,7 @@ async function secondsUntilHint(text: string): Promise<number> {
 
 test.for([
   ['init-and-join', 2, 'node1: docker swarm init --advertise-addr 192.168.99.10', 'wrong address'],
+  ['routing-mesh', 6, 'node1: docker service create --name edge --mode global -p 81:80 traefik/whoami', 'mode=host'],
   ['create-and-scale', 1, CREATE_WEB.replace('80:80', '8080:80'), 'first number'],
   ['create-and-scale', 1, CREATE_WEB.replace('80:80', '80:8080'), 'second number'],
   ['create-and-scale', 1, CREATE_WEB.replace('whoami', 'whoai'), 'If the command still waits'],
