@@ -33,8 +33,8 @@ test.for(outline.flatMap(({ lessons }) => lessons).filter(isEssential))(
 const CREATE_WEB = 'node1: docker service create --name web --replicas 2 -p 80:80 traefik/whoami';
 
 /** Returns the seconds from the end of the story, or from its getting stuck, until the hint appears. */
-async function secondsUntilHint(text: string): Promise<number> {
-  await tab.until('the story ends', ({ story }) => story?.phase.is === 'recap');
+async function secondsUntilHint(text: string, since = tab.page.shown().now): Promise<number> {
+  await tab.until('the story ends', ({ story }) => story?.phase.is === 'recap' && story.startedAt >= since);
   return tab.until(`the hint “${text}” appears`, ({ hint }) => hint?.includes(text));
 }
 
@@ -55,7 +55,7 @@ test.for([
 test('a hint stays while the student looks around, and goes with the mistake', async () => {
   tab = await PacedLesson.open(code, 'create-and-scale');
   await tab.play(CREATE_WEB.replace('80:80', '80:8080'));
-  await secondsUntilHint('second number');
+  await secondsUntilHint('second number', 0);
   const hints = new Set();
   tab.page.onChange(() => hints.add(tab.page.shown().hint));
   await tab.play('node1: docker service ls');
