@@ -30,7 +30,7 @@ export default function ComparisonFrame() {
       {isInspecting && hasPainted && (
         <aside
           aria-label={t`Inspector`}
-          className="relative flex h-[46%] min-h-0 flex-none flex-col overflow-y-auto border-t border-line bg-chrome"
+          className="relative flex h-[46%] min-h-0 flex-none flex-col overflow-y-auto border-t border-line bg-card"
         >
           <Suspense fallback={null}>
             <Inspector />

@@ -66,7 +66,7 @@ function GuideColumn() {
   return (
     <aside
       aria-label={t`Guide`}
-      className={`flex flex-none flex-col bg-chrome ${isAlone ? 'absolute inset-0 z-10 px-[max(0px,50%-320px)] pt-4 scrolling:pt-0 pb-[max(1rem,100dvh-640px)]' : `${hasSheet ? 'w-[clamp(300px,32vw,600px)]' : 'w-[clamp(300px,27vw,440px)]'} border-r border-line narrow:w-[clamp(240px,38vw,300px)]`}`}
+      className={`flex flex-none flex-col bg-card ${isAlone ? 'absolute inset-0 z-10 px-[max(0px,50%-320px)] pt-4 scrolling:pt-0 pb-[max(1rem,100dvh-640px)]' : `${hasSheet ? 'w-[clamp(300px,32vw,600px)]' : 'w-[clamp(300px,27vw,440px)]'} border-r border-line narrow:w-[clamp(240px,38vw,300px)]`}`}
     >
       <div className="flex min-h-0 flex-1 flex-col scrolling:sticky scrolling:top-0 scrolling:max-h-[max(240px,100dvh-36px)]">
         <Suspense fallback={null}>
@@ -100,7 +100,7 @@ function InspectorColumn() {
       data-control="cluster"
       style={{ width }}
       // A narrow window has no room for a third column.
-      className={`relative flex max-w-[42vw] flex-none flex-col border-l border-line bg-chrome ${hasLesson ? 'inset-y-0 right-0 narrow:absolute narrow:z-10 narrow:shadow-overlay' : ''}`}
+      className={`relative flex max-w-[42vw] flex-none flex-col border-l border-line bg-card ${hasLesson ? 'inset-y-0 right-0 narrow:absolute narrow:z-10 narrow:shadow-overlay' : ''}`}
     >
       <Splitter
         name={t`Width of the inspector`}

@@ -15,7 +15,7 @@ export function DialogLoading(): JSX.Element | null {
   return (
     <p
       role="status"
-      className="pointer-events-none fixed inset-0 z-30 m-auto size-fit rounded-card border border-line2 bg-chrome px-5 py-3 shadow-overlay"
+      className="pointer-events-none fixed inset-0 z-30 m-auto size-fit rounded-card border border-line2 bg-card px-5 py-3 shadow-overlay"
     >
       {t`Loading…`}
     </p>

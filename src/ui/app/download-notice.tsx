@@ -12,7 +12,7 @@ export function DownloadNotice(): JSX.Element | null {
   return (
     <div
       role="alert"
-      className="pointer-events-auto flex items-start gap-2 rounded-card border border-line2 bg-chrome p-4 shadow-overlay"
+      className="pointer-events-auto flex items-start gap-2 rounded-card border border-line2 bg-card p-4 shadow-overlay"
     >
       <div className="space-y-2">
         {hasMissingPart && <p>{t`A part of the page could not be loaded.`}</p>}

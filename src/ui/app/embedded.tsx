@@ -42,7 +42,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
     );
   return (
     <div className="flex h-dvh flex-col overflow-hidden bg-stage">
-      <header className={has('lenses') ? 'flex h-10 flex-none justify-center border-b border-line bg-chrome' : ''}>
+      <header className={has('lenses') ? 'flex h-10 flex-none justify-center border-b border-line bg-card' : ''}>
         <h1 className="sr-only">Swarmscope</h1>
         {has('lenses') && <ViewTabs />}
       </header>
@@ -53,7 +53,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
         {(has('inspector') || showsHistory) && (
           <aside
             aria-label={t`Inspector`}
-            className="relative flex w-[min(340px,42vw)] flex-none flex-col border-l border-line bg-chrome"
+            className="relative flex w-[min(340px,42vw)] flex-none flex-col border-l border-line bg-card"
           >
             <Suspense fallback={null}>
               {hasPainted && (
@@ -77,7 +77,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
           <ProjectedTerminal />
         </ErrorBoundary>
       )}
-      <footer className="flex flex-none items-center justify-end border-t border-line bg-chrome pr-2">
+      <footer className="flex flex-none items-center justify-end border-t border-line bg-card pr-2">
         {has('time') && (
           <section aria-label={t`Time`} className="min-w-0 flex-1">
             <ErrorBoundary>

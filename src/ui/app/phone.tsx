@@ -134,7 +134,7 @@ function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
   return (
     <aside
       aria-label={shown === 'inspector' ? t`Inspector` : t`Guide`}
-      className={`flex flex-none flex-col border-t border-line bg-chrome ${isReading ? `${readingHeight} scrolling:static scrolling:max-h-none!` : isUp ? 'h-[48dvh] scrolling:h-100' : 'h-[28dvh] scrolling:h-60'}`}
+      className={`flex flex-none flex-col border-t border-line bg-card ${isReading ? `${readingHeight} scrolling:static scrolling:max-h-none!` : isUp ? 'h-[48dvh] scrolling:h-100' : 'h-[28dvh] scrolling:h-60'}`}
     >
       <button
         type="button"

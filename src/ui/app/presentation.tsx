@@ -52,7 +52,7 @@ export function Presentation() {
   useStoriesByClicker(stage === null && !hasSheet);
   return (
     <div className="flex h-dvh flex-col overflow-hidden bg-stage">
-      <header style={{ zoom }} className="flex h-10 flex-none items-center gap-2 border-b border-line bg-chrome px-2">
+      <header style={{ zoom }} className="flex h-10 flex-none items-center gap-2 border-b border-line bg-card px-2">
         <h1 className="sr-only">Swarmscope</h1>
         {!hidesViews && <ViewTabs />}
         {stage !== 'slide' && (
@@ -79,7 +79,7 @@ export function Presentation() {
           <aside
             aria-label={t`Guide`}
             style={{ zoom }}
-            className="flex w-[380px] max-w-[40%] flex-none flex-col border-r border-line bg-chrome"
+            className="flex w-[380px] max-w-[40%] flex-none flex-col border-r border-line bg-card"
           >
             <Suspense>
               <ErrorBoundary>
@@ -110,7 +110,7 @@ export function Presentation() {
           <aside
             aria-label={t`Inspector`}
             style={{ zoom }}
-            className="relative flex w-75 flex-none flex-col border-l border-line bg-chrome"
+            className="relative flex w-75 flex-none flex-col border-l border-line bg-card"
           >
             <Suspense>
               <ErrorBoundary>
@@ -121,7 +121,7 @@ export function Presentation() {
         )}
       </div>
       {!hidesTime && (
-        <section aria-label={t`Time`} style={{ zoom }} className="flex-none border-t border-line bg-chrome">
+        <section aria-label={t`Time`} style={{ zoom }} className="flex-none border-t border-line bg-card">
           <ErrorBoundary>
             <Scrubber>
               <HistoryButton />

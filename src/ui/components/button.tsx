@@ -5,7 +5,11 @@ import type { ComponentProps, JSX, ReactNode } from 'react';
 import { shortcutName } from './shortcut.ts';
 import { useTooltip } from './tooltip.tsx';
 
-export type ButtonVariant = 'primary' | 'default' | 'quiet' | 'danger' | 'inverse';
+/**
+ * There are three weights. A screen has one `primary`, whatever changes the cluster has a surface (`default`), and the rest
+ * is `quiet`. `inviting` and `danger` are tints of the default weight, and `inverse` of the primary.
+ */
+export type ButtonVariant = 'primary' | 'default' | 'quiet' | 'inviting' | 'danger' | 'inverse';
 export type ButtonSize = 'small' | 'medium' | 'large';
 
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'title'> {
@@ -19,20 +23,22 @@ export interface ButtonProps extends Omit<ComponentProps<'button'>, 'title'> {
   shortcut?: string;
 }
 
+const OUTLINED = 'outlined:border outlined:border-line2';
+
 const variants: Record<ButtonVariant, string> = {
-  primary: 'bg-accent font-semibold text-on-inverse focus-visible:outline-offset-2 enabled:hover:brightness-110',
+  primary: 'bg-accent font-[650] text-on-inverse focus-visible:outline-offset-2 enabled:hover:brightness-110',
   inverse: 'bg-inverse font-semibold text-on-inverse focus-visible:outline-offset-2',
-  default: 'border border-line2 bg-stage text-t1 enabled:hover:bg-raise aria-pressed:bg-raise',
+  default: `bg-raise font-medium text-t1 enabled:hover:bg-line2/35 aria-pressed:bg-accent-soft aria-pressed:text-accent ${OUTLINED}`,
+  inviting: `bg-accent-soft font-[650] text-accent enabled:hover:inset-ring enabled:hover:inset-ring-accent ${OUTLINED}`,
   quiet:
-    'text-t2 enabled:hover:bg-raise enabled:hover:text-t1 aria-expanded:bg-raise aria-expanded:text-t1 aria-pressed:bg-raise aria-pressed:text-t1',
-  danger:
-    'border border-line2 bg-stage font-semibold text-danger enabled:hover:border-danger enabled:hover:bg-danger-soft',
+    'font-medium text-t2 enabled:hover:bg-raise enabled:hover:text-t1 aria-expanded:bg-raise aria-expanded:text-t1 aria-pressed:bg-raise aria-pressed:text-t1',
+  danger: `bg-danger-soft font-[650] text-danger enabled:hover:inset-ring enabled:hover:inset-ring-danger ${OUTLINED}`,
 };
 
 const sizes: Record<ButtonSize, { text: string; square: string; icon: number }> = {
   small: { text: 'h-6 gap-1 px-2 text-small', square: 'size-6', icon: 14 },
   medium: { text: 'h-8 gap-1.5 px-2.5 text-body', square: 'size-8', icon: 16 },
-  large: { text: 'h-9 gap-2 px-5 text-lens', square: 'size-9', icon: 18 },
+  large: { text: 'h-9 gap-2 px-3.5 text-lens', square: 'size-9', icon: 18 },
 };
 
 export function Button(props: ButtonProps) {
@@ -61,7 +67,7 @@ export function Button(props: ButtonProps) {
         aria-keyshortcuts={shortcutName(shortcut)}
         {...rest}
         {...triggerProps}
-        className={`inline-flex flex-none items-center justify-center rounded-control whitespace-nowrap transition-colors duration-120 ease-chrome disabled:opacity-45 phone:min-h-11 phone:min-w-11 ${variants[variant]} ${isIconOnly ? shape.square : shape.text} ${className}`}
+        className={`inline-flex flex-none items-center justify-center rounded-control whitespace-nowrap transition-colors duration-120 ease-chrome disabled:opacity-45 aria-disabled:cursor-default aria-disabled:opacity-45 phone:min-h-11 phone:min-w-11 ${variants[variant]} ${isIconOnly ? shape.square : shape.text} ${className}`}
       >
         {Icon && <Icon size={shape.icon} aria-hidden="true" className="flex-none" />}
         {children}

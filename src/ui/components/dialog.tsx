@@ -22,11 +22,11 @@ export function Dialog(props: { title: string; onClose?: () => void; children: R
       onClick={(event) => {
         if (event.target === ref.current) onClose?.();
       }}
-      className={`m-auto max-h-[calc(100dvh-32px)] max-w-[calc(100vw-24px)] ${width} overflow-auto rounded-card border border-line2 bg-chrome p-0 text-t1 shadow-overlay`}
+      className={`m-auto max-h-[calc(100dvh-32px)] max-w-[calc(100vw-24px)] ${width} overflow-auto rounded-area bg-card p-0 text-t1 shadow-overlay`}
     >
-      <div className="p-5">
+      <div className="p-6 phone:p-4">
         <div className="mb-3 flex items-start justify-between gap-4">
-          <h2 id={titleId} className="text-heading font-[650] wrap-anywhere">
+          <h2 id={titleId} className="text-title font-bold wrap-anywhere">
             {title}
           </h2>
           {onClose && <CloseButton aria-label={t`Close`} tooltip={false} onClick={onClose} className="-mt-1 -mr-1" />}

@@ -43,7 +43,7 @@ export function PanelFailure({ error, retry }: Failure): JSX.Element {
   return (
     <div
       role="alert"
-      className="flex min-w-0 flex-wrap content-start items-center gap-x-3 bg-chrome px-4 py-2 text-small text-t1"
+      className="flex min-w-0 flex-wrap content-start items-center gap-x-3 bg-card px-4 py-2 text-small text-t1"
     >
       {t`This panel has stopped because of a bug in Swarmscope.`}
       <Button size="small" onClick={retry}>{t`Try again`}</Button>

@@ -81,7 +81,7 @@ function LoadFailure() {
   return (
     <div ref={place} data-load-failure hidden={!isInDialog}>
       {isInDialog && (
-        <div role="alert" className="flex flex-wrap items-center gap-3 border border-line2 bg-chrome p-3 text-small">
+        <div role="alert" className="flex flex-wrap items-center gap-3 border border-line2 bg-card p-3 text-small">
           {t`A part of the page could not be loaded.`}
           <ReloadButton />
         </div>

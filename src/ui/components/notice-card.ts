@@ -1,3 +1,3 @@
 /** The look of a notice that needs no immediate answer. `app/app.tsx` stacks them in a corner of the window. */
 export const noticeCard =
-  'pointer-events-auto flex gap-x-3 gap-y-1 rounded-card border border-line2 bg-chrome py-[6px] pr-1 pl-4 shadow-overlay';
+  'pointer-events-auto flex gap-x-3 gap-y-1 rounded-card bg-card py-[6px] pr-1 pl-4 shadow-overlay';

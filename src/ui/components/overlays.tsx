@@ -19,8 +19,7 @@ import { useReplayedKeys } from './early-keys.ts';
 import type { AnchoredMenuProps, AnchoredPopoverProps, MenuItem as Item } from './overlay-props.ts';
 import { shortcutName } from './shortcut.ts';
 
-const surface =
-  'max-w-[calc(100vw-24px)] overflow-auto rounded-card border border-line2 bg-stage text-t1 shadow-overlay outline-none';
+const surface = 'max-w-[calc(100vw-24px)] overflow-auto rounded-card bg-card text-t1 shadow-overlay outline-none';
 
 /** Everything outside a modal `<dialog>` is inert, so an overlay that opens from one is rendered inside it. */
 function useAnchor(anchor: Element) {
@@ -61,7 +60,7 @@ export function MenuOverlay(props: AnchoredMenuProps) {
                 shouldCloseOnSelect
                 className="border-line p-1 not-first:border-t"
               >
-                {title && <Header className="px-2 pt-1 pb-0.5 text-caption font-semibold text-t3">{title}</Header>}
+                {title && <Header className="px-2 pt-1 pb-0.5 text-small font-semibold text-t3">{title}</Header>}
                 {items.map((item) => (
                   <Row key={idOf(item)} id={idOf(item)} item={item} isSelectable={selection !== undefined} />
                 ))}
@@ -82,7 +81,7 @@ function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable:
       textValue={label}
       isDisabled={item.disabled ?? false}
       {...(onAction && { onAction })}
-      className={`flex min-h-6.5 cursor-pointer items-center gap-2 rounded-control px-2 py-[3px] data-disabled:cursor-default data-disabled:opacity-45 data-focused:bg-raise phone:min-h-11 ${item.danger ? 'text-danger' : ''}`}
+      className={`flex min-h-7 cursor-pointer items-center gap-2 rounded-control px-2 py-[3px] data-disabled:cursor-default data-disabled:opacity-45 data-focused:bg-raise phone:min-h-11 ${item.danger ? 'text-danger' : ''}`}
     >
       {Icon ? (
         <Icon size={16} aria-hidden="true" className="flex-none" />
@@ -94,7 +93,7 @@ function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable:
           {label}
         </Text>
         {description && (
-          <Text slot="description" className="max-w-80 text-caption text-t2">
+          <Text slot="description" className="max-w-80 text-small text-t2">
             {description}
           </Text>
         )}

@@ -11,7 +11,7 @@ export function PictureCard({ picture, theme, children, ...rest }: Props): JSX.E
     <button
       type="button"
       {...rest}
-      className="flex size-full flex-col overflow-hidden rounded-card border border-line2 bg-stage text-left hover:border-accent hover:bg-raise aria-[current]:border-accent aria-[current]:ring-1 aria-[current]:ring-accent"
+      className="flex size-full flex-col overflow-hidden rounded-card bg-card text-left shadow-card hover:ring-2 hover:ring-accent aria-[current]:ring-2 aria-[current]:ring-accent"
     >
       <img
         src={pictures[`../../content/pictures/${picture}.${theme}.webp`]}

@@ -9,6 +9,14 @@ export interface Tab<Id extends string> {
   shortcut?: string;
 }
 
+const SIZES = {
+  small: 'h-6 px-2.5 text-small font-medium',
+  medium: 'h-7 px-3.5 font-medium max-xl:px-2.5 narrow:px-1.5',
+};
+
+/** A stroke makes the label bolder without making it wider, so that no tab moves. */
+const ACTIVE = 'bg-card text-t1 [-webkit-text-stroke:0.35px] desktop:shadow-card';
+
 export function TabList<Id extends string>(props: {
   name: string;
   tabs: readonly Tab<Id>[];
@@ -17,9 +25,9 @@ export function TabList<Id extends string>(props: {
   /** Id of the element that the tabs switch. */
   controls: string;
   className?: string;
-  tabClass: (active: boolean) => string;
+  size?: keyof typeof SIZES;
 }) {
-  const { name, tabs, active, onChange, controls, className, tabClass } = props;
+  const { name, tabs, active, onChange, controls, className = '', size = 'small' } = props;
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>) => {
     const index = tabs.findIndex((tab) => tab.id === active);
     const next = { ArrowRight: index + 1, ArrowLeft: index - 1, Home: 0, End: tabs.length - 1 }[event.key];
@@ -31,7 +39,12 @@ export function TabList<Id extends string>(props: {
     event.currentTarget.querySelectorAll<HTMLElement>('[role=tab]')[(next + tabs.length) % tabs.length]?.focus();
   };
   return (
-    <div role="tablist" aria-label={name} className={className} onKeyDown={onKeyDown}>
+    <div
+      role="tablist"
+      aria-label={name}
+      className={`flex rounded-[10px] bg-raise p-[3px] phone:p-0 ${className}`}
+      onKeyDown={onKeyDown}
+    >
       {tabs.map((tab) => (
         <button
           key={tab.id}
@@ -43,7 +56,7 @@ export function TabList<Id extends string>(props: {
           aria-keyshortcuts={shortcutName(tab.shortcut)}
           tabIndex={tab.id === active ? 0 : -1}
           onClick={() => onChange(tab.id)}
-          className={tabClass(tab.id === active)}
+          className={`flex-auto rounded-[7px] whitespace-nowrap phone:min-h-11 phone:rounded-[13px] phone:border-3 phone:border-transparent phone:bg-clip-padding phone:px-1 ${SIZES[size]} ${tab.id === active ? ACTIVE : 'text-t2 hover:text-t1'}`}
         >
           {tab.label}
         </button>

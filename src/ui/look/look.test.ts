@@ -31,17 +31,22 @@ describe.each(['dark', 'light'] as const)('the %s theme', (theme) => {
   });
 
   it.each([
-    ['t1', 'chrome', 7],
-    ['t2', 'chrome', 7],
-    ['t3', 'chrome', 4.5],
+    ['t1', 'card', 7],
+    ['t2', 'card', 7],
+    ['t3', 'card', 4.5],
     ['t2', 'raise', 4.5],
     ['t3', 'stage', 4.5],
-    ['line2', 'chrome', 3],
+    ['line2', 'card', 3],
     ['onInverse', 'inverse', 7],
     ['onInverse', 'accent', 4.5],
     ['accent', 'accentSoft', 4.5],
     ['danger', 'dangerSoft', 4.5],
     ['danger', 'raise', 4.5],
+    ['t3', 'raise', 4.5],
+    ['good', 'card', 4.5],
+    ['line2', 'stage', 3],
+    ['nodeEdge', 'stage', 3],
+    ['nodeEdge', 'card', 3],
   ] as const)('%s on %s has at least %d:1', (ink, ground, least) => {
     expect(contrast(palette[ink], palette[ground])).toBeGreaterThanOrEqual(least);
   });
@@ -65,7 +70,7 @@ describe.each(['dark', 'light'] as const)('the %s theme in presentation mode', (
     }
   });
 
-  it.each(['stage', 'chrome', 'node'] as const)('all text on %s has 7:1', (ground) => {
+  it.each(['stage', 'card', 'well'] as const)('all text on %s has 7:1', (ground) => {
     for (const ink of ['t1', 't2', 't3', 'accent', 'danger'] as const)
       expect(contrast(palette[ink], palette[ground]), ink).toBeGreaterThanOrEqual(7);
   });

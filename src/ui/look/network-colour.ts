@@ -4,14 +4,14 @@
  */
 import type { Theme } from './palette.ts';
 
-const ingress = { light: '#065E63', dark: '#4FD8CF' } as const;
+const ingress = { light: '#055A5F', dark: '#4FD8CF' } as const;
 
 /** Magenta, olive, slate and brown. Further networks repeat them; a name always stands beside the line. */
 const others = [
-  { light: '#9C0F7F', dark: '#FF7AE0' },
-  { light: '#465C00', dark: '#BFDD4A' },
-  { light: '#44546E', dark: '#AEBDD6' },
-  { light: '#7D4A35', dark: '#D9AE98' },
+  { light: '#960E7A', dark: '#FF7AE0' },
+  { light: '#435800', dark: '#BFDD4A' },
+  { light: '#41516A', dark: '#AEBDD6' },
+  { light: '#73432F', dark: '#D9AE98' },
 ] as const;
 
 /** Returns the colour of the ingress network, or of another network by its position among the non-ingress networks. */

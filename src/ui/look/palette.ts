@@ -3,18 +3,18 @@
 export type Theme = 'dark' | 'light';
 
 export interface Palette {
-  /** The background of the map and the terminal. */
+  /** The background of the page. */
   stage: string;
-  /** The background of bars and the inspector. */
-  chrome: string;
-  /** Selected row. */
+  /** The surface of nodes, panels and dialogs. */
+  card: string;
+  /** An area that is set into a card. */
+  well: string;
+  /** The surface of a button or a selected row. */
   raise: string;
   /** Separators. */
   line: string;
   /** Edges of controls, at least 3:1. */
   line2: string;
-  /** Fill and edge of a node. */
-  node: string;
   nodeEdge: string;
   /** Text, secondary text, captions. */
   t1: string;
@@ -28,44 +28,52 @@ export interface Palette {
   /** Anything dead or failing, and a tinted background for it. */
   danger: string;
   dangerSoft: string;
+  /** Says that something works. */
+  good: string;
+  /** The terminal is dark in both themes. */
+  terminal: string;
 }
 
 export const palettes: Readonly<Record<Theme, Palette>> = {
   dark: {
-    stage: '#101214',
-    chrome: '#171a1c',
-    raise: '#22262a',
-    line: '#2b3034',
-    line2: '#656c74',
-    node: '#171a1c',
-    nodeEdge: '#6a727a',
-    t1: '#eceef0',
-    t2: '#b6bcc2',
-    t3: '#8f969d',
-    inverse: '#eceef0',
-    onInverse: '#101214',
-    accent: '#8ab4ff',
-    accentSoft: '#18222f',
-    danger: '#ff8a80',
-    dangerSoft: '#2b1a1a',
+    stage: '#0d1118',
+    card: '#1a212d',
+    well: '#141a24',
+    raise: '#28323f',
+    line: '#2b3543',
+    line2: '#707c92',
+    nodeEdge: '#66728a',
+    t1: '#eef1f6',
+    t2: '#bcc5d3',
+    t3: '#98a3b5',
+    inverse: '#eef1f6',
+    onInverse: '#0d1118',
+    accent: '#86adff',
+    accentSoft: '#1a2846',
+    danger: '#ff8f85',
+    dangerSoft: '#331c1f',
+    good: '#5fd39a',
+    terminal: '#070a0f',
   },
   light: {
-    stage: '#ffffff',
-    chrome: '#f3f4f5',
-    raise: '#e6e8ea',
-    line: '#d9dcdf',
-    line2: '#868d94',
-    node: '#fafafb',
-    nodeEdge: '#7b838b',
-    t1: '#16191b',
-    t2: '#454b51',
-    t3: '#5f666d',
-    inverse: '#16191b',
+    stage: '#f3f5f9',
+    card: '#ffffff',
+    well: '#f8f9fc',
+    raise: '#e5eaf2',
+    line: '#dde2eb',
+    line2: '#7d889b',
+    nodeEdge: '#818c9f',
+    t1: '#131a26',
+    t2: '#414c5e',
+    t3: '#586375',
+    inverse: '#131a26',
     onInverse: '#ffffff',
-    accent: '#1a56db',
-    accentSoft: '#edf2fd',
-    danger: '#b42318',
-    dangerSoft: '#fdf0ee',
+    accent: '#1f56e0',
+    accentSoft: '#e4ecff',
+    danger: '#bd291b',
+    dangerSoft: '#fdeeec',
+    good: '#127043',
+    terminal: '#131a26',
   },
 };
 
@@ -73,21 +81,24 @@ export const palettes: Readonly<Record<Theme, Palette>> = {
 export const presentationPalettes: Readonly<Record<Theme, Palette>> = {
   dark: {
     ...palettes.dark,
-    line: '#3a4046',
-    line2: '#8f969d',
-    nodeEdge: '#b6bcc2',
-    t2: '#d3d8dc',
-    t3: '#b6bcc2',
+    line: '#3d485a',
+    line2: '#98a3b5',
+    nodeEdge: '#bcc5d3',
+    t2: '#d6dce6',
+    t3: '#bcc5d3',
+    accent: '#93b6ff',
+    danger: '#ff9a91',
   },
   light: {
     ...palettes.light,
-    line: '#c4c9cd',
-    line2: '#5f666d',
-    nodeEdge: '#454b51',
-    accent: '#1443ad',
+    line: '#c3cad7',
+    line2: '#586375',
+    nodeEdge: '#414c5e',
+    accent: '#1541b3',
     danger: '#951c13',
-    t2: '#2f3438',
-    t3: '#454b51',
+    good: '#0b5733',
+    t2: '#2b3444',
+    t3: '#414c5e',
   },
 };
 

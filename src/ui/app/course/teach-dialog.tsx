@@ -70,7 +70,7 @@ export default function TeachDialog(): JSX.Element {
           <ScormExportButton assignment={shown} />
         </AssignmentShare>
       )}
-      <div className="sticky bottom-0 mt-4 -mb-5 flex flex-wrap gap-2 border-t border-line bg-chrome py-3">
+      <div className="sticky bottom-0 mt-4 -mb-5 flex flex-wrap gap-2 border-t border-line bg-card py-3">
         <Button icon={ArrowLeft} className="mr-auto" onClick={() => setPage(null)}>{t`Back to Teach`}</Button>
         <Button
           disabled={isEmpty}

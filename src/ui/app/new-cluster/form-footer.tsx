@@ -5,7 +5,7 @@ import { Alert } from '../../components/alert.tsx';
 export function FormFooter(props: { failure: string; hint: string; children: ReactNode }): JSX.Element {
   const { failure, hint, children } = props;
   return (
-    <div className="sticky bottom-0 -mx-5 mt-3 -mb-5 border-t border-line bg-chrome px-5 py-3">
+    <div className="sticky bottom-0 -mx-5 mt-3 -mb-5 border-t border-line bg-card px-5 py-3">
       <Alert
         message={failure}
         className="mb-3 max-h-[30dvh] overflow-y-auto rounded-control bg-danger-soft px-3 py-2 whitespace-pre-wrap text-danger wrap-anywhere"

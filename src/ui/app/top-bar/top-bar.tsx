@@ -29,7 +29,7 @@ export function TopBar() {
   const hasScenarios = useCapability('scenarios');
   const isTight = useMedia(TIGHT);
   return (
-    <header className="grid h-11 flex-none grid-cols-[minmax(0,1fr)_auto_minmax(max-content,1.45fr)] items-center gap-2 border-b border-line bg-chrome pr-2 pl-5 narrow:grid-cols-[minmax(0,1fr)_auto_auto] narrow:gap-1 narrow:pl-2 low:h-9">
+    <header className="grid h-11 flex-none grid-cols-[minmax(0,1fr)_auto_minmax(max-content,1.45fr)] items-center gap-2 border-b border-line bg-card pr-2 pl-5 narrow:grid-cols-[minmax(0,1fr)_auto_auto] narrow:gap-1 narrow:pl-2 low:h-9">
       <div className="flex min-w-0 items-center gap-1">
         <h1 translate="no" className="flex items-center gap-2 text-[17px] font-bold tracking-[-0.01em]">
           <Logo />
@@ -49,7 +49,7 @@ export function TopBar() {
 export function PhoneTopBar() {
   const hasScenarios = useCapability('scenarios');
   return (
-    <header className="flex-none border-b border-line bg-chrome">
+    <header className="flex-none border-b border-line bg-card">
       <div className="flex min-h-11 items-center pr-1 pl-3">
         <h1 translate="no">
           <span className="sr-only">Swarmscope</span>

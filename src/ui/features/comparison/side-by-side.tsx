@@ -26,7 +26,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
   return (
     <div className="flex min-h-0 min-w-0 flex-1 flex-col">
       {isNarrow && (
-        <div role="tablist" aria-label={t`Side`} className="flex h-11 flex-none border-b border-line bg-chrome">
+        <div role="tablist" aria-label={t`Side`} className="flex h-11 flex-none border-b border-line bg-card">
           {sides.map(({ side, name }) => (
             <button
               key={side}
@@ -75,6 +75,6 @@ export default function SideBySide({ children }: { children: ReactNode }) {
 
 function SideName({ name }: { name: string }) {
   return (
-    <h2 className="flex-none truncate border-b border-line bg-chrome px-5 text-lens leading-8 font-[650]">{name}</h2>
+    <h2 className="flex-none truncate border-b border-line bg-card px-5 text-lens leading-8 font-[650]">{name}</h2>
   );
 }

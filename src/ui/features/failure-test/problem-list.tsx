@@ -99,7 +99,7 @@ function Details({ problem, report, onShowPlace, onApply }: Props & { problem: P
           <p>{t`To accept a problem, add this to the service:`}</p>
           <pre
             translate="no"
-            className="rounded-control bg-chrome p-1.5 font-mono text-caption whitespace-pre-wrap select-all"
+            className="rounded-control bg-card p-1.5 font-mono text-caption whitespace-pre-wrap select-all"
           >
             {`x-swarmscope:\n  accept:\n    ${id}: ${t`your reason`}`}
           </pre>

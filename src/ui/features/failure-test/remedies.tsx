@@ -87,7 +87,7 @@ function Diff({ file, diff }: Fix['changes'][number]): JSX.Element {
               key={index}
               className={
                 start
-                  ? 'bg-chrome text-t2'
+                  ? 'bg-card text-t2'
                   : (LINE_COLOURS[line.charAt(0)] ?? 'overflow-hidden text-ellipsis whitespace-pre text-t2')
               }
             >

@@ -69,7 +69,7 @@ function Summary(props: { homework: Homework; standing: Standing; isRenaming: bo
     setHandedIn(await handIn(homework));
   };
   return (
-    <div className="sticky bottom-0 -mb-5 space-y-1.5 border-t border-line bg-chrome py-3">
+    <div className="sticky bottom-0 -mb-5 space-y-1.5 border-t border-line bg-card py-3">
       <div className="flex items-center gap-3">
         <p className="flex-1 text-large font-[650]">
           {pointsText(grade)} {grade.total > 0 && t`(${percent}%)`}

@@ -60,7 +60,7 @@ function Step({ event, isLast }: { event: TraceEvent; isLast: boolean }) {
   const isInput = event.kind.startsWith('input.');
   const mark = isInput
     ? 'rotate-45 border-accent bg-accent'
-    : `rounded-full ${isLast ? 'border-t1 bg-t1' : 'border-t3 bg-chrome'}`;
+    : `rounded-full ${isLast ? 'border-t1 bg-t1' : 'border-t3 bg-card'}`;
   return (
     <li className="grid grid-cols-[minmax(56px,auto)_20px_minmax(0,1fr)] items-start">
       <Button

@@ -137,13 +137,10 @@ function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspecte
       <TabList
         name={t`Inspector tabs`}
         controls="inspector-tab"
-        className="mt-2 flex gap-1 border-b border-line px-2"
+        className="mx-4 mt-2.5 flex-none"
         tabs={(isEvent ? eventTabs : objectTabs).map((id) => ({ id, label: labels[id] }))}
         active={active}
         onChange={open}
-        tabClass={(isActive) =>
-          `px-2 py-2 text-body phone:min-h-11 ${isActive ? 'font-[650] text-t1 shadow-[inset_0_-2px_0_var(--accent)]' : 'text-t2 hover:text-t1'}`
-        }
       />
       <div
         key={`${active} ${asked}`}

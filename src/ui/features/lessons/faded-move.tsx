@@ -60,7 +60,7 @@ export function GapCommand({
                 setFilled({ ...filled, [index]: target.value });
                 setWrong(wrong.filter((other) => other !== index));
               }}
-              className={`h-6 rounded-[3px] border border-line2 bg-chrome px-1 aria-invalid:border-danger aria-invalid:bg-danger-soft phone:h-11 phone:text-[16px] ${isOption ? 'w-[16ch]' : 'w-[10ch]'}`}
+              className={`h-6 rounded-[3px] border border-line2 bg-card px-1 aria-invalid:border-danger aria-invalid:bg-danger-soft phone:h-11 phone:text-[16px] ${isOption ? 'w-[16ch]' : 'w-[10ch]'}`}
             />
           );
         })}

@@ -78,7 +78,7 @@ function CauseDialog({ incident, onClose }: { incident: Incident; onClose: () =>
             </fieldset>
           ))}
         </div>
-        <div className="sticky bottom-0 -mb-5 mt-3 flex min-h-18 items-center gap-4 border-t border-line bg-chrome py-3">
+        <div className="sticky bottom-0 -mb-5 mt-3 flex min-h-18 items-center gap-4 border-t border-line bg-card py-3">
           <p role="status" className="min-w-0 flex-1">
             {isRuledOut ? (
               <>

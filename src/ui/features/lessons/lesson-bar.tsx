@@ -35,7 +35,7 @@ export default function LessonBar(): JSX.Element {
   const open = (): void => useDock.setState({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
   return (
     <div
-      className={`flex min-h-11 flex-none items-stretch border-y border-line ${obstacle ? 'bg-danger-soft' : mistake ? 'bg-accent-soft' : 'bg-chrome'}`}
+      className={`flex min-h-11 flex-none items-stretch border-y border-line ${obstacle ? 'bg-danger-soft' : mistake ? 'bg-accent-soft' : 'bg-card'}`}
     >
       <button type="button" onClick={open} className="flex min-w-0 flex-1 items-center gap-2 px-3.5 py-1 text-left">
         <ChevronUp size={16} aria-hidden="true" className="flex-none" />

@@ -31,7 +31,7 @@ export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
   useEffect(() => heading.current?.focus(), []);
   return (
     <div {...singlePress} className={`space-y-3 overflow-y-auto py-3 text-large ${padding}`}>
-      <h3 ref={heading} tabIndex={-1} className="text-narrator font-bold outline-none">
+      <h3 ref={heading} tabIndex={-1} className="text-title font-bold outline-none">
         {title}
       </h3>
       {homework && <ItemEnd homework={homework} />}

@@ -57,7 +57,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   return (
     <>
       <StepScroller className={`space-y-2.5 pt-3 pb-2.5 text-large wrap-anywhere phone:pt-2 ${padding}`}>
-        <h3 ref={heading} tabIndex={-1} className="mb-2 text-narrator font-bold outline-none">
+        <h3 ref={heading} tabIndex={-1} className="mb-2 text-title font-bold outline-none">
           {step.title}
         </h3>
         {isAssigned ? <AssignedRules /> : <StepWorth step={step} />}

@@ -39,7 +39,7 @@ export default function Presenter(): JSX.Element {
       <aside
         aria-label={t`Presenter`}
         aria-busy={isBusy(state)}
-        className={`flex flex-none flex-wrap items-center justify-end gap-1.5 border-t border-line2 bg-chrome p-1 ${floats ? FLOATING : ''}`}
+        className={`flex flex-none flex-wrap items-center justify-end gap-1.5 border-t border-line2 bg-card p-1 ${floats ? FLOATING : ''}`}
       >
         {!talk && failure && <Alert message={failure} className="max-w-64 truncate px-2 text-danger" />}
         <Menu variant={talk ? 'quiet' : 'primary'} sections={() => destinations(state)}>

@@ -34,7 +34,7 @@ export function SpeakerNotes(): JSX.Element {
   const { talk, positions, at } = state;
   const position = positions[at];
   return (
-    <main className="min-h-dvh bg-chrome p-5 text-[20px] leading-[28px] text-t1">
+    <main className="min-h-dvh bg-card p-5 text-[20px] leading-[28px] text-t1">
       {talk && position ? (
         <CurrentNotes talk={talk} position={position} next={positions[at + 1]} />
       ) : (

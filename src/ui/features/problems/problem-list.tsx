@@ -80,7 +80,7 @@ function Section({ title, groups, findings }: SectionProps): JSX.Element | null 
   if (groups.length === 0) return null;
   return (
     <div>
-      <h2 className="sticky top-0 z-1 flex h-7 items-center bg-chrome px-3 text-small font-[650] text-t2 phone:h-11">
+      <h2 className="sticky top-0 z-1 flex h-7 items-center bg-card px-3 text-small font-[650] text-t2 phone:h-11">
         {title}
       </h2>
       <PagedList name={title} items={groups} first={FIRST_GROUPS} className="divide-y divide-line *:px-3 *:py-2">

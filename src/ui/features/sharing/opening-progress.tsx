@@ -33,7 +33,7 @@ export function OpeningProgress(): JSX.Element | null {
       <section
         data-opening
         aria-label={titles[opening.from]}
-        className="fixed inset-x-0 top-0 z-30 mx-auto mt-16 w-80 max-w-[calc(100vw-24px)] rounded-card border border-line2 bg-chrome p-4 shadow-overlay"
+        className="fixed inset-x-0 top-0 z-30 mx-auto mt-16 w-80 max-w-[calc(100vw-24px)] rounded-card border border-line2 bg-card p-4 shadow-overlay"
       >
         <OpeningBar opening={opening} />
         {opening.from !== 'start' && <p className="mt-2 text-small text-t2 tabular-nums">{stageOf(opening)}</p>}

@@ -28,7 +28,7 @@ function Hint({ onClick }: { onClick(): void }) {
         onClick();
         requestTerminalFocus();
       }}
-      className="pointer-events-auto flex h-11 items-center gap-2 rounded-control border border-line2 bg-chrome px-3 text-small desktop:h-7"
+      className="pointer-events-auto flex h-11 items-center gap-2 rounded-control border border-line2 bg-card px-3 text-small desktop:h-7"
     >
       <span className="hidden font-mono text-t2 desktop:inline">Alt+P</span>
       {t`Preview this command`}
@@ -41,7 +41,7 @@ function Verdicts({ preview }: { preview: Preview }) {
   return (
     <section
       aria-label={t`Preview`}
-      className="pointer-events-auto flex max-h-full max-w-[640px] flex-col rounded-card border border-line2 bg-chrome pl-4 shadow-overlay"
+      className="pointer-events-auto flex max-h-full max-w-[640px] flex-col rounded-card border border-line2 bg-card pl-4 shadow-overlay"
     >
       <div className="flex items-start gap-3 pt-2 pr-1">
         <div className="min-w-0 flex-1">

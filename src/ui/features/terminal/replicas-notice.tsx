@@ -35,5 +35,5 @@ export function ReplicasNotice({ host }: { host: string }): JSX.Element | null {
     const current = snapshot.services.filter((service) => printed[service.name] === dockerFigure(snapshot, service));
     return current.map((service) => dockerRemark(snapshot, service)).find(Boolean);
   });
-  return remark ? <p className="rounded-control border border-line2 bg-chrome px-3 text-small">{remark}</p> : null;
+  return remark ? <p className="rounded-control border border-line2 bg-card px-3 text-small">{remark}</p> : null;
 }

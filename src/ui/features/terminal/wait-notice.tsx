@@ -17,7 +17,7 @@ export function WaitNotice({ host }: { host: string }): JSX.Element {
     <div role="status" className="flex-none desktop:absolute desktop:right-4 desktop:bottom-0.5 desktop:z-[5]">
       <ReplicasNotice key={host} host={host} />
       {wait && (
-        <div className="flex min-h-7 items-center justify-between gap-3 rounded-control border border-line2 bg-chrome pr-px pl-3 text-small">
+        <div className="flex min-h-7 items-center justify-between gap-3 rounded-control border border-line2 bg-card pr-px pl-3 text-small">
           <Reason wait={wait} />
         </div>
       )}

@@ -119,7 +119,7 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
       />
       {sizeName !== 'thin' && (
         <p
-          className={`pointer-events-none absolute top-0 max-w-full overflow-x-clip bg-chrome/80 pr-1 text-ellipsis whitespace-nowrap text-t2 ${sizeName === 'large' ? 'text-body' : 'text-caption'} leading-none`}
+          className={`pointer-events-none absolute top-0 max-w-full overflow-x-clip bg-card/80 pr-1 text-ellipsis whitespace-nowrap text-t2 ${sizeName === 'large' ? 'text-body' : 'text-caption'} leading-none`}
         >
           <span className={failed > 0 ? 'text-danger' : ''}>{label}</span>
           {hasPlot && ` · ${t`Curve: waiting time`}`}

@@ -26,7 +26,7 @@ export function TimeBar({ phone = false, isLow = false }: Pick<ScrubberProps, 'p
   const isWorking = useDock((state) => shownLayout(state) === 'work' && (!state.step || state.rows === null));
   const windowHeight = useWindowHeight();
   return (
-    <section aria-label={t`Time`} className="flex-none border-t border-line bg-chrome">
+    <section aria-label={t`Time`} className="flex-none border-t border-line bg-card">
       <Scrubber phone={phone} isLow={isLow} mayGrow={!phone && !(isWorking && windowHeight < SHORT_WINDOW)}>
         <HistoryButton />
       </Scrubber>

@@ -167,7 +167,7 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
                 data-at={at}
                 className={`absolute top-1/2 left-0 will-change-transform flex h-3.5 -translate-y-1/2 items-center gap-1.5 text-small whitespace-nowrap hover:text-t1 ${
                   isFailure ? 'text-danger' : 'text-t2'
-                } ${side === null ? '-translate-x-1/2' : 'bg-chrome px-1'} ${
+                } ${side === null ? '-translate-x-1/2' : 'bg-card px-1'} ${
                   side === 'left' ? 'ml-[9px] -translate-x-full flex-row-reverse' : side === 'right' ? '-ml-[9px]' : ''
                 }`}
               >

@@ -32,7 +32,7 @@ export function NoServices({ isFiltered }: { isFiltered: boolean }): JSX.Element
           <p className="max-w-[56ch] text-t2">
             {t`This view shows your services, the networks that connect them, and which service calls which. Add a service in the Overview, or run:`}
           </p>
-          <code className="rounded-control bg-chrome px-3 py-2 font-mono text-small select-all">
+          <code className="rounded-control bg-card px-3 py-2 font-mono text-small select-all">
             docker service create --name web -p 80:80 nginx
           </code>
           {hasScenarios && (

@@ -38,7 +38,7 @@ export function PlainBox({ box, group, rect, density, prominence, caller }: Prop
   const isVisited = useIsVisited(stack) && box.kind === 'clients' && !caller;
   const width = rect.width - PLAIN_PADDING;
   const frame =
-    box.kind === 'clients' ? 'bg-node' : box.kind === 'vacancy' ? 'border-transparent' : 'border-dashed bg-stage';
+    box.kind === 'clients' ? 'bg-card' : box.kind === 'vacancy' ? 'border-transparent' : 'border-dashed bg-stage';
   const props = {
     'data-hint': hintOf(box),
     'data-prominence': prominence,

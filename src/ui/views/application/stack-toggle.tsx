@@ -22,7 +22,7 @@ export function StackToggle(props: { group: Group; collapsing: Collapsing; child
       type="button"
       aria-expanded={!isCollapsed}
       onClick={() => collapsing.onToggle(group.id)}
-      className="flex size-full items-center gap-1 rounded-control bg-chrome hover:bg-raise"
+      className="flex size-full items-center gap-1 rounded-control bg-card hover:bg-raise"
     >
       <Chevron size={16} aria-hidden="true" className="flex-none" />
       {children}{' '}

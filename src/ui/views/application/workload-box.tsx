@@ -245,7 +245,7 @@ function Volumes({ mounts, stack, width }: Pick<WorkloadInfo, 'mounts' | 'stack'
   const Icon = type === 'bind' ? FolderOpen : Database;
   const choices = type === 'bind' ? [name] : name ? [t`Volume ${name}`, name] : [t`Anonymous volume`, t`Volume`];
   return (
-    <span className="mx-2 flex flex-1 items-center justify-center gap-1 self-stretch rounded-b-card border border-t-0 border-node-edge bg-chrome text-caption">
+    <span className="mx-2 flex flex-1 items-center justify-center gap-1 self-stretch rounded-b-card border border-t-0 border-node-edge bg-card text-caption">
       <Icon size={13} aria-hidden="true" className="flex-none" />
       {firstThatFits(choices, width - 40 - textWidth(more, { size: 12 }), { size: 12 }) + more}
     </span>

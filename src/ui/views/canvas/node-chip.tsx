@@ -29,7 +29,7 @@ export function NodeChip({ name }: { name: string }): JSX.Element {
   return (
     <span
       data-node-chip={name}
-      className={`inline-flex h-6.5 items-center gap-2 rounded-control px-2 text-small whitespace-nowrap ${conditions.includes('off') ? DEAD_NODE : 'border border-node-edge bg-node'}`}
+      className={`inline-flex h-6.5 items-center gap-2 rounded-control px-2 text-small whitespace-nowrap ${conditions.includes('off') ? DEAD_NODE : 'border border-node-edge bg-card'}`}
     >
       <b>{name}</b>
       {role === 'leader' || role === 'candidate' ? (

@@ -40,7 +40,7 @@ export function HopTable({ snapshot, route, followed, hasEvents }: Props): JSX.E
       </Rows>
       <section
         aria-label={t`Current hop`}
-        className="flex min-h-0 flex-none flex-col border-line bg-chrome @max-[760px]:border-t @min-[760px]:w-[340px] @min-[760px]:border-l @min-[1200px]:w-[420px]"
+        className="flex min-h-0 flex-none flex-col border-line bg-card @max-[760px]:border-t @min-[760px]:w-[340px] @min-[760px]:border-l @min-[1200px]:w-[420px]"
       >
         {followed && flow.hops.length === 0 ? (
           <div className="overflow-y-auto px-3 py-2">

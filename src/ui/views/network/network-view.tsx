@@ -298,10 +298,7 @@ function DepthTabs({ depth }: { depth: Depth }) {
       ]}
       active={depth}
       onChange={useNetworkView.getState().setDepth}
-      className="mr-auto flex rounded-control border border-line2 phone:w-full"
-      tabClass={(isActive) =>
-        `h-[30px] px-3 text-body whitespace-nowrap first:rounded-l-[5px] last:rounded-r-[5px] not-first:border-l not-first:border-line2 phone:h-11 phone:flex-auto phone:px-1 ${isActive ? 'bg-inverse font-semibold text-on-inverse' : 'text-t2 hover:bg-raise hover:text-t1'}`
-      }
+      className="mr-auto phone:w-full"
     />
   );
 }

@@ -81,7 +81,7 @@ export function RouteDiagram({ model, route, followed, size, canSend, pathRoom }
             {...objectProps(`machine:${node.name}`)}
             data-hint={nodeHint(node.name)}
             style={place(box)}
-            className={`rounded-card ${node.isDead ? DEAD_NODE : node.isLeader ? 'border-2 border-accent bg-node' : 'border border-node-edge bg-node'} ${highlight(`machine:${node.name}`)}`}
+            className={`rounded-card ${node.isDead ? DEAD_NODE : node.isLeader ? 'border-2 border-accent bg-card' : 'border border-node-edge bg-card'} ${highlight(`machine:${node.name}`)}`}
           />
         ))}
         <Lines layout={layout} model={model} route={route} path={path} lostPath={lostPath} width={width} />

@@ -250,10 +250,7 @@ function Details({ managers, now, width, showsBoth, showsStory, className }: Det
             active={tab}
             onChange={(raftPanel) => useRaftPanel.setState({ raftPanel })}
             controls="raft-details"
-            className="flex gap-4 px-3"
-            tabClass={(active) =>
-              `h-8 border-b-2 phone:h-11 ${active ? 'border-accent font-semibold' : 'border-transparent text-t2 hover:text-t1'}`
-            }
+            className="mx-3 my-px"
           />
         )}
         {showsChart && (

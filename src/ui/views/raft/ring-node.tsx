@@ -44,7 +44,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
       : status === 'candidate'
         ? 'bg-accent-soft text-accent'
         : isRunning(manager)
-          ? 'bg-node text-t1'
+          ? 'bg-card text-t1'
           : `${DEAD_NODE} text-danger`;
   return (
     <div className={isDimmed ? 'opacity-35' : undefined}>

@@ -40,10 +40,7 @@ export function History({ service, nodes, isFiltered, isWide, isCompact }: Histo
         active={tab}
         onChange={setTab}
         controls="scheduler-history"
-        className="flex flex-none gap-4 px-4"
-        tabClass={(active) =>
-          `h-8 border-b-2 in-data-compact:h-6.5 phone:h-11 ${active ? 'border-accent font-semibold' : 'border-transparent text-t2 hover:text-t1'}`
-        }
+        className="mx-4 my-px flex-none self-start"
       />
       <div ref={panel} id="scheduler-history" role="tabpanel" className="flex min-h-0 flex-auto flex-col">
         {width > 0 &&

@@ -47,7 +47,7 @@ export function NodeBase({ snapshot, column, isPast, isRoomy }: Props): JSX.Elem
       ? DEAD_NODE
       : standing === 'chosen'
         ? 'border border-accent bg-accent-soft ring-1 ring-accent'
-        : 'border border-node-edge bg-node';
+        : 'border border-node-edge bg-card';
   return (
     <div className={`sched-base ${look}`} data-emphasis={emphasis ?? undefined}>
       <div className="flex flex-wrap items-center gap-x-1.5">

@@ -17,7 +17,7 @@ export function CopyQuestion(): JSX.Element {
   const offered = [...own.map((assignment) => ({ assignment, file: null })), ...foundCopies].filter(isNamed);
   const foreign = foundCopies.filter((copy) => !isNamed(copy));
   return (
-    <section className="grid max-w-[720px] grid-cols-1 justify-items-start gap-3 rounded-card bg-chrome p-5 text-lens">
+    <section className="grid max-w-[720px] grid-cols-1 justify-items-start gap-3 rounded-card bg-card p-5 text-lens">
       <h3 className="text-heading font-[650]">{t`Which is your copy of the assignment?`}</h3>
       <p>
         {t`The results say that they belong to “${title}” (${id}). They are graded against your copy, never against anything that a result brings along.`}

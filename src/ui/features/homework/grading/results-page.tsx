@@ -56,7 +56,7 @@ export default function ResultsPage(): JSX.Element {
       onDragLeave={() => setDragging(false)}
       className="size-full max-h-none max-w-none flex-col bg-stage text-t1 open:flex"
     >
-      <div className="flex min-h-11 flex-none items-center gap-2 border-b border-line bg-chrome pr-2 pl-5 phone:pl-4">
+      <div className="flex min-h-11 flex-none items-center gap-2 border-b border-line bg-card pr-2 pl-5 phone:pl-4">
         <Logo />
         <h2 id={titleId} className="mr-auto text-[17px] font-bold">{t`Class results`}</h2>
         <Button variant="quiet" icon={X} className="order-last" onClick={closeDialog}>{t`Close`}</Button>

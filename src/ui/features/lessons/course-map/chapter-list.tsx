@@ -67,7 +67,7 @@ function List({ title, note, children }: { title: string; note: string; children
 const iconColours: Record<LessonStatus, string> = {
   new: 'text-t3',
   started: 'text-accent',
-  done: 'fill-accent text-chrome',
+  done: 'fill-accent text-card',
 };
 
 export function LessonRow(props: { lesson: LessonSummary; progress: Progress; isCard?: boolean }): JSX.Element {

@@ -16,7 +16,7 @@ type Fields = Readonly<Record<string, string>>;
 
 /** The allowed tags, with their classes. */
 const tagClasses: Readonly<Record<string, string>> = {
-  h1: 'mb-2 text-narrator font-[650]',
+  h1: 'mb-2 text-title font-[650]',
   h2: 'mt-3 mb-1 text-heading font-[650]',
   h3: 'mt-2 mb-1 text-lens font-[650]',
   h4: 'mt-2 text-body font-[650]',

@@ -133,7 +133,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
       aria-label={t`${program} ${title} on ${host}`}
       className="fixed inset-0 z-40 flex flex-col bg-stage desktop:not-low:absolute desktop:not-low:z-10"
     >
-      <header className="flex h-11 flex-none items-center gap-3 border-b border-line bg-chrome px-3 desktop:h-8">
+      <header className="flex h-11 flex-none items-center gap-3 border-b border-line bg-card px-3 desktop:h-8">
         <h2 translate="no" className="min-w-0 truncate font-mono text-small font-[650]">
           <span className="text-t3">{opened.host}: </span>
           {title}
@@ -214,7 +214,7 @@ function Problems({ problems, onChoose }: { problems: readonly EditorProblem[]; 
     <ul
       aria-label={t`Problems`}
       aria-live="polite"
-      className={`max-h-[30%] flex-none low:max-h-[22%] overflow-y-auto bg-chrome text-small ${problems.length > 0 ? 'border-t border-line' : ''}`}
+      className={`max-h-[30%] flex-none low:max-h-[22%] overflow-y-auto bg-card text-small ${problems.length > 0 ? 'border-t border-line' : ''}`}
     >
       {problems.map(({ line, severity, message }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: they are drawn anew as a whole.

@@ -57,7 +57,7 @@ export const editorTheme = EditorView.theme({
   '.cm-lintRange-active': { backgroundColor: 'var(--raise)' },
   '.cm-diagnostic': { borderLeft: 'none', padding: '4px 10px', maxWidth: '560px', whiteSpace: 'pre-wrap' },
   '.cm-tooltip': {
-    backgroundColor: 'var(--chrome)',
+    backgroundColor: 'var(--card)',
     color: 'var(--t1)',
     border: '1px solid var(--line2)',
     boxShadow: '0 8px 24px #0006',
@@ -72,7 +72,7 @@ export const editorTheme = EditorView.theme({
   '.cm-completionMatchedText': { textDecoration: 'none', fontWeight: '700' },
   '.cm-completionDetail': { fontStyle: 'normal', fontFamily: 'var(--ui)', color: 'var(--t3)', marginLeft: '16px' },
   'li[aria-selected] .cm-completionDetail': { color: 'var(--on-inverse)' },
-  '.cm-panels': { backgroundColor: 'var(--chrome)', color: 'var(--t1)', fontFamily: 'var(--ui)' },
+  '.cm-panels': { backgroundColor: 'var(--card)', color: 'var(--t1)', fontFamily: 'var(--ui)' },
   '.cm-panels.cm-panels-top': { borderBottom: '1px solid var(--line)' },
   '.cm-panels.cm-panels-bottom': { borderTop: '1px solid var(--line)' },
   '.cm-panel.cm-search': { padding: '6px 30px 6px 10px', fontSize: '13px' },

@@ -9,7 +9,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 const COLORS = {
   leader: 'border-accent bg-accent text-on-inverse',
   candidate: 'border-accent bg-accent-soft text-accent',
-  follower: 'border-node-edge bg-node',
+  follower: 'border-node-edge bg-card',
   off: 'border-dashed border-danger bg-danger-soft text-danger',
 } as const;
 

@@ -19,11 +19,11 @@ function paceText({ rate, skipping, storyMs }: TimeState): string {
 /** Draws from `top` to the lower edge. */
 export function drawClockLine(ctx: CanvasRenderingContext2D, top: number, isPlaying: boolean): void {
   const { theme, time, snapshot } = useCluster.getState();
-  const { chrome, t1, accent } = palettes[theme];
+  const { card, t1, accent } = palettes[theme];
   const clock = timeText(snapshot?.now ?? 0, 3);
   const em = (ctx.canvas.height - top) / 2;
   const baseline = top + 1.35 * em;
-  ctx.fillStyle = chrome;
+  ctx.fillStyle = card;
   ctx.fillRect(0, top, ctx.canvas.width, 2 * em);
   Object.assign(ctx, { fillStyle: t1, font: `600 ${em}px ${fontMono}` });
   ctx.fillText(clock, em, baseline);

@@ -24,7 +24,7 @@ export function elementShapes(): ObjectShape[] {
       ref,
       box,
       radius: isTask ? 6 : 10,
-      fill: isPaint(fill) ? fill : palette.node,
+      fill: isPaint(fill) ? fill : palette.card,
       edge: isPaint(edge) ? edge : palette.nodeEdge,
       label: box.w >= MIN_LABELLED_WIDTH && box.h > LABEL_SIZE ? refName(snapshot, ref) : '',
       ink: isPaint(style.color) ? style.color : palette.t1,

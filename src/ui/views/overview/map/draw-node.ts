@@ -13,7 +13,7 @@ const SIGN_WIDTH = 17;
 const NAME_WIDTH = 48;
 
 export function cardStyle({ tone }: MapNode, palette: Palette): { fill: string; edge: Edge } {
-  const fill = tone === 'failed' ? palette.dangerSoft : palette.node;
+  const fill = tone === 'failed' ? palette.dangerSoft : palette.card;
   if (tone === 'leader' || tone === 'candidate')
     return { fill, edge: { color: palette.accent, width: tone === 'leader' ? 3 : 2 } };
   if (tone === 'down') return { fill, edge: { color: palette.danger, width: 2 } };

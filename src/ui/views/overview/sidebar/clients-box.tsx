@@ -52,7 +52,7 @@ function Box({ form, size = 'line', hasControls = false }: Props): JSX.Element {
       data-layer="network"
       data-clients
       aria-label={t`Clients`}
-      className={`relative rounded-card border border-node-edge bg-node pr-1 pl-2.5 ${forms[form]}`}
+      className={`relative rounded-card border border-node-edge bg-card pr-1 pl-2.5 ${forms[form]}`}
     >
       <div className={`relative ${isBar ? 'grid grow grid-cols-1 items-center *:leading-tight' : ''}`}>
         <div

@@ -29,7 +29,7 @@ export function ServiceList({
       onFocus={({ target }) => setUnderFocus(target.matches(':focus-visible') ? lifted : null)}
       onBlur={() => setUnderFocus(null)}
       className={`min-h-0 overflow-y-auto [scrollbar-width:thin] ${
-        isCards ? 'grid content-start gap-1' : 'divide-y divide-line rounded-card border border-node-edge bg-node'
+        isCards ? 'grid content-start gap-1' : 'divide-y divide-line rounded-card border border-node-edge bg-card'
       }`}
     >
       {groupServices(services, lifted).map(({ key, title, isFailing, services: members }) => (

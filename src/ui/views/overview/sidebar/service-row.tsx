@@ -73,7 +73,7 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
         isCompact
           ? 'box-content items-center gap-0.5 pl-1.5 phone:min-h-13 phone:pr-1'
           : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 phone:flex-row phone:items-center phone:gap-3 phone:py-1'
-      } ${isCompact || isSelected ? '' : 'bg-node'} ${isCompact && slots === 'below' ? 'flex-wrap pb-1' : ''}`}
+      } ${isCompact || isSelected ? '' : 'bg-card'} ${isCompact && slots === 'below' ? 'flex-wrap pb-1' : ''}`}
     >
       <div
         data-ref-box={!isCompact || undefined}
