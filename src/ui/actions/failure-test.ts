@@ -2,7 +2,7 @@
 import type { EventKind } from '../../protocol/events.ts';
 import type { Experiment } from '../../protocol/failure-test.ts';
 import { eventsShown, onNewSession, subscribeToEvents, useCluster, type ViewId } from '../state/cluster-store.ts';
-import { useDock } from '../state/dock.ts';
+import { expandPanel, setPanelExpanded } from '../state/dock.ts';
 import { type TestResult, useFailureTest } from '../state/failure-test.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { dismissRecaps } from '../state/stories.ts';
@@ -37,7 +37,7 @@ export function openFailureTest(): void {
   select(null);
   setView('application');
   useSidePanel.setState({ historyOpen: false });
-  useDock.setState({ sheet: 'inspector', sheetUp: true });
+  expandPanel('inspector');
   useFailureTest.setState({ isOpen: true });
   document.getElementById(TEST_PANEL_ID)?.focus();
   if (!useFailureTest.getState().result) void runFailureTest();
@@ -92,7 +92,7 @@ export function watchExperiment(experiment: Experiment): Promise<void> {
     const { branch, setView } = useCluster.getState();
     updateResult(({ watched }) => ({ watched: { ...watched, [branch]: id } }));
     setView(viewFor(experiment));
-    useDock.setState({ sheetUp: false });
+    setPanelExpanded(false);
   });
 }
 

@@ -9,7 +9,7 @@ import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { closeDialog, openDialog, useDialog } from '../state/dialog.ts';
-import { showTerminal } from '../state/dock.ts';
+import { isDockRaised, lowerDock, showTerminal, useDock } from '../state/dock.ts';
 import { closeDrawing, useDrawings } from '../state/drawings.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { isFollowing } from '../state/followed.ts';
@@ -70,7 +70,7 @@ export const keyBindings: readonly KeyBinding[] = [
   },
   {
     keys: ['Escape'],
-    does: t`Close the inspector or the history`,
+    does: t`Close the inspector or the history, or lower the terminal`,
     press: () => {
       if (clearPreview()) return true;
       if (useProjectedTerminal.getState().isTyping) return stopTyping();
@@ -85,8 +85,10 @@ export const keyBindings: readonly KeyBinding[] = [
       const { selection, select } = useCluster.getState();
       const { historyOpen } = useSidePanel.getState();
       if (selection !== null) select(null);
-      else useSidePanel.setState({ historyOpen: false });
-      return selection !== null || historyOpen;
+      else if (historyOpen) useSidePanel.setState({ historyOpen: false });
+      else if (isDockRaised(useDock.getState())) lowerDock();
+      else return false;
+      return true;
     },
   },
   {

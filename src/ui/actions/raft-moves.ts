@@ -5,7 +5,7 @@ import type { RaftMove } from '../../protocol/faults.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 import { hasLesson } from '../state/activity/activity.ts';
 import { useCluster, wantedTime } from '../state/cluster-store.ts';
-import { useDock } from '../state/dock.ts';
+import { lowerTerminal } from '../state/dock.ts';
 import { useGuide } from '../state/guide.ts';
 import { call } from '../state/worker-client.ts';
 import { perform, refuse } from './effects.ts';
@@ -28,7 +28,7 @@ export function makeMove(move: RaftMove): void {
 /** Time is paused meanwhile, or the agents' heartbeats would add entries of their own. */
 export function holdMessages(isHeld: boolean): void {
   if (isHeld) setPlaying(false);
-  if (isHeld && !hasLesson()) useDock.setState({ layout: 'watch', height: null });
+  if (isHeld && !hasLesson()) lowerTerminal();
   inTurn(async () => {
     await perform({ type: 'fault', fault: { kind: isHeld ? 'raft-hold' : 'raft-release' } });
     if (!isHeld) setPlaying(true);

@@ -1,52 +1,43 @@
-/** The time bar and the tabs below it, with the button and the divider that choose between Watch and Work. */
+/** The time bar and the terminal below it. They take a constant room from the page, and rise over the stage from there. */
 
 import { t } from '@lingui/core/macro';
+import { ChevronsDown, ChevronsUp } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../components/button.tsx';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { Splitter } from '../components/splitter.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
-import { useHasLesson } from '../state/activity/activity.ts';
-import { NARROW } from '../state/breakpoints.ts';
-import { chooseLayout, type Layout, shownLayout, showTab, useDock } from '../state/dock.ts';
-import { useMedia } from '../state/hooks.ts';
-import { useTerminalTextSize } from '../state/terminal-text-size.ts';
-import { dividerRange, dockHeight, hasCompactCaption, TABS_HEIGHT } from './dock-height.ts';
+import { isDockRaised, lowerDock, raiseDock, setDockHeight, showTerminal, useDock } from '../state/dock.ts';
+import { type DockHeights, TABS_HEIGHT } from './dock-height.ts';
 
-export function Dock({ pageHeight }: { pageHeight: number }): JSX.Element {
-  const hasLesson = useHasLesson();
-  const hasWrappedBars = useMedia(NARROW) && hasLesson;
-  const layout = useDock(shownLayout);
-  const chosen = useDock((state) => (state.layout === layout ? state.height : null));
-  const neededRows = useDock((state) => (state.tab === 'terminal' ? state.rows : null));
-  const isYielding = useDock((state) => state.isYielding);
-  const folded = useDock((state) => state.terminalFolded || (isYielding && state.tab !== 'terminal'));
-  const textSize = useTerminalTextSize((state) => state.docked);
-  const height = folded
-    ? TABS_HEIGHT
-    : dockHeight({ layout, pageHeight, chosen, neededRows, hasWrappedBars, textSize, isYielding });
-  const { min, max, work } = dividerRange(pageHeight);
+export function Dock({ resting, raised, most }: DockHeights): JSX.Element {
+  const isRaised = useDock(isDockRaised);
+  const isFolded = useDock((state) => state.isFolded);
+  const height = isFolded ? TABS_HEIGHT : isRaised ? raised : resting;
   return (
-    <div className="flex-none">
+    <div
+      data-dock={isFolded ? 'folded' : isRaised ? 'raised' : 'low'}
+      className={`relative z-20 flex-none bg-stage ${isRaised ? 'shadow-[0_-12px_20px_-14px_#131a2659]' : ''}`}
+      style={{ marginTop: resting - height }}
+    >
       <ErrorBoundary>
-        <TimeBar isLow={hasCompactCaption(layout, pageHeight)} />
+        <TimeBar />
       </ErrorBoundary>
-      <div style={{ height }}>
+      <div className="mx-3 overflow-hidden rounded-t-area shadow-card low:mx-2" style={{ height }}>
         <ErrorBoundary>
           <TerminalPanel
-            folded={folded}
-            onFold={fold}
-            layoutButton={<LayoutButton layout={folded || (neededRows && height < work) ? 'watch' : layout} />}
+            folded={isFolded || height === TABS_HEIGHT}
+            heightButton={<HeightButton isRaised={isRaised} isFolded={isFolded} />}
           >
-            {!folded && (
+            {!isFolded && (
               <Splitter
                 name={t`Height of the terminal`}
                 orientation="horizontal"
                 value={height}
-                min={min}
-                max={max}
-                onChange={(value) => chooseLayout(value === null ? layout : value < work ? 'watch' : 'work', value)}
+                min={TABS_HEIGHT}
+                max={most}
+                onChange={setDockHeight}
                 className="top-0"
               />
             )}
@@ -57,30 +48,13 @@ export function Dock({ pageHeight }: { pageHeight: number }): JSX.Element {
   );
 }
 
-function fold(isFolded: boolean): void {
-  if (isFolded) useDock.setState({ terminalFolded: true });
-  else showTab(useDock.getState().tab);
-}
-
-/** Both labels take their room, so that the button keeps its size. */
-function LayoutButton({ layout }: { layout: Layout }): JSX.Element {
-  const labels = { watch: t`More room for the terminal`, work: t`More room for the picture` };
-  const change = (): void => {
-    fold(false);
-    chooseLayout(layout === 'work' ? 'watch' : 'work');
-  };
+function HeightButton({ isRaised, isFolded }: { isRaised: boolean; isFolded: boolean }): JSX.Element {
+  const action = isFolded
+    ? { 'aria-label': t`Show the terminal`, onClick: () => showTerminal() }
+    : isRaised
+      ? { 'aria-label': t`More room for the picture`, onClick: lowerDock }
+      : { 'aria-label': t`More room for the terminal`, onClick: raiseDock };
   return (
-    <Button
-      variant="quiet"
-      size="small"
-      className="ml-1 inline-grid! min-w-0 narrow:shrink! border border-line2"
-      onClick={change}
-    >
-      {Object.entries(labels).map(([when, label]) => (
-        <span key={when} className={`col-start-1 row-start-1 truncate ${when === layout ? '' : 'invisible'}`}>
-          {label}
-        </span>
-      ))}
-    </Button>
+    <Button variant="quiet" size="small" icon={isRaised ? ChevronsDown : ChevronsUp} className="ml-1" {...action} />
   );
 }

@@ -10,7 +10,7 @@ import { TimeBar } from '../features/timeline/scrubber.tsx';
 import { useHasLesson, useHasSheet } from '../state/activity/activity.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
-import { type DockState, useDock } from '../state/dock.ts';
+import { type DockState, foldPhoneTerminal, setPanelExpanded, useDock } from '../state/dock.ts';
 import { useFailureTest } from '../state/failure-test.ts';
 import { useGuide, useHasLessonColumn } from '../state/guide.ts';
 import { useHiddenParts } from '../state/hidden-parts.ts';
@@ -29,14 +29,12 @@ export function Phone() {
     () =>
       useCluster.subscribe((state, before) => {
         if (state.isInspecting && (state.selection !== before.selection || !before.isInspecting))
-          useDock.setState({ sheet: 'inspector', tab: 'terminal' });
+          foldPhoneTerminal(true);
       }),
     [],
   );
   const tab = useDock((state) => state.tab);
   const terminalOpen = useDock((state) => !state.isYielding && (state.sheet === 'terminal' || tab !== 'terminal'));
-  const onFold = (folded: boolean) =>
-    useDock.setState({ sheet: folded ? 'inspector' : 'terminal', tab: 'terminal', isYielding: false });
   const isAlone = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
   const sheet = useSheet(terminalOpen);
   const shown = isAlone ? 'lesson' : sheet;
@@ -44,7 +42,7 @@ export function Phone() {
   const hasLesson = useHasLesson();
   const isReading = hasLesson && shown === 'lesson';
   // While a lesson's text is open, the picture gets the room of the caption and of a terminal that the step does not need.
-  const needsTerminal = useDock((state) => !state.terminalFolded) || !isReading;
+  const needsTerminal = useDock((state) => !state.isFolded) || !isReading;
   const needsCaption = useStories((state) => state.stepByStep) || !(isReading || (hasLesson && terminalOpen));
   return (
     <div
@@ -72,13 +70,11 @@ export function Phone() {
         </div>
         <div
           hidden={!needsTerminal}
-          className={
-            !terminalOpen ? 'h-12' : tab === 'browser' ? 'h-[50dvh] scrolling:h-80' : 'h-[40dvh] scrolling:h-60'
-          }
+          className={`overflow-hidden rounded-t-area ${!terminalOpen ? 'h-12' : tab === 'browser' ? 'h-[50dvh] scrolling:h-80' : 'h-[40dvh] scrolling:h-60'}`}
           style={{ maxHeight }}
         >
           <ErrorBoundary>
-            <TerminalPanel folded={!terminalOpen} onFold={onFold} />
+            <TerminalPanel folded={!terminalOpen} onFold={foldPhoneTerminal} />
           </ErrorBoundary>
         </div>
       </div>
@@ -134,7 +130,7 @@ function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
   return (
     <aside
       aria-label={shown === 'inspector' ? t`Inspector` : t`Guide`}
-      className={`flex flex-none flex-col border-t border-line bg-card ${isReading ? `${readingHeight} scrolling:static scrolling:max-h-none!` : isUp ? 'h-[48dvh] scrolling:h-100' : 'h-[28dvh] scrolling:h-60'}`}
+      className={`flex flex-none flex-col rounded-t-area bg-card shadow-card ${isReading ? `${readingHeight} scrolling:static scrolling:max-h-none!` : isUp ? 'h-[48dvh] scrolling:h-100' : 'h-[28dvh] scrolling:h-60'}`}
     >
       <button
         type="button"
@@ -142,7 +138,7 @@ function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
         hidden={isReading && !isEditing}
         aria-expanded={isUp}
         aria-label={isUp ? t`Collapse the panel` : t`Expand the panel`}
-        onClick={() => useDock.setState({ sheetUp: !isUp })}
+        onClick={() => setPanelExpanded(!isUp)}
         className="flex h-6 w-full flex-none items-center justify-center"
       >
         <span className="h-1 w-9 rounded-full bg-line2" />

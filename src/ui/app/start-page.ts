@@ -10,7 +10,7 @@ import { isAutosaved } from '../state/activity/first-record.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { onNewSession, useCluster } from '../state/cluster-store.ts';
 import { openDialog } from '../state/dialog.ts';
-import { makeRoomForStory, useDock, yieldToRequest } from '../state/dock.ts';
+import { lowerForStory, setTerminalHost, yieldToRequest } from '../state/dock.ts';
 import { deferFirstCluster } from '../state/first-cluster.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { isFollowing } from '../state/followed.ts';
@@ -41,7 +41,7 @@ export function startPage(): void {
   startTerminals();
   onOwnStory(({ steps }) => {
     // `docker swarm init` prints the join command, which the user needs next.
-    if (!steps.includes('founded')) makeRoomForStory();
+    if (!steps.includes('founded')) lowerForStory();
   });
   makeRoomForRequests();
   startEditors();
@@ -51,7 +51,7 @@ export function startPage(): void {
     forgetTerminals();
     forgetEditors();
     forgetPreviews();
-    useDock.setState({ terminalHost: null });
+    setTerminalHost(null);
   });
   if (!isComparisonFrame()) startFollowingLiveHost();
   if (scenarioFailure) openDialog('starts', scenarioFailure);

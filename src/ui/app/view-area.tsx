@@ -1,7 +1,7 @@
 /** The current view, with the caption above it. */
 
 import { t } from '@lingui/core/macro';
-import { Suspense, useEffect, useRef } from 'react';
+import { type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { retrying } from '../../lib/retry.ts';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyAfter, lazyWithRetry } from '../components/lazy.tsx';
@@ -17,6 +17,7 @@ import { useGuide } from '../state/guide.ts';
 import { send } from '../state/worker-client.ts';
 import { ScrollCue } from '../views/canvas/scroll-cue.tsx';
 import CutStrip, { useHasUndrawnCuts } from '../views/canvas/tools/cut-strip.tsx';
+import ToolsMenu from '../views/canvas/tools/tools-menu.tsx';
 import { Overview } from '../views/overview/overview-view.tsx';
 import { ApplicationView, NetworkView, ProblemList, RaftView, SceneBand, SchedulerView, Slide } from './lazy-parts.ts';
 import { prefetchTime } from './prefetch-time.ts';
@@ -30,18 +31,23 @@ const GoalFlags = lazyWithRetry(() => import('../views/canvas/goals/goal-flags.t
 /** Shows one cluster, or two side by side during a comparison. */
 export function ViewOrComparison() {
   const isComparing = useComparison((state) => state.active !== null);
-  if (!isComparing) return <ViewArea />;
+  if (!isComparing) return <ViewArea hasTools />;
   return (
     <Suspense fallback={null}>
       <SideBySide>
-        <ViewArea />
+        <ViewArea hasTools />
       </SideBySide>
     </Suspense>
   );
 }
 
-/** `isWall`: the view fills a wall display, which has no controls. */
-export function ViewArea({ isWall = false }: { isWall?: boolean }) {
+interface ViewAreaProps {
+  /** The view fills a wall display, which has no controls. */
+  isWall?: boolean;
+  hasTools?: boolean;
+}
+
+export function ViewArea(props: ViewAreaProps) {
   const hasSlide = useGuide(({ stage }) => stage === 'slide');
   useEffect(markViewMounted, []);
   return hasSlide ? (
@@ -49,11 +55,11 @@ export function ViewArea({ isWall = false }: { isWall?: boolean }) {
       <Slide />
     </Suspense>
   ) : (
-    <CaptionAndView isWall={isWall} />
+    <CaptionAndView {...props} />
   );
 }
 
-function CaptionAndView({ isWall }: { isWall: boolean }) {
+function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
   const hasScene = useGuide(({ stage }) => stage === 'scene');
   const hasVirtualTime = useCapability('virtualTime');
   const isStale = useCluster((state) => Boolean(state.snapshot?.stale));
@@ -85,7 +91,7 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
     view === 'cluster' ? 'sessions' : view === 'raft' ? 'raft' : view === 'orchestration' ? 'decisions' : 'none',
   );
   useEffect(() => send({ type: 'time', shownMessages }), [shownMessages]);
-  const count = <ProblemCount hasControls={!isWall} />;
+  const count = (isWanted: boolean): ReactNode => <ProblemCount hasControls={!isWall} isWanted={isWanted} />;
   return (
     <div data-view-area className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
       <ErrorBoundary>
@@ -101,8 +107,7 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
           </Suspense>
         )}
       </ErrorBoundary>
-      {hasCuts && <CutStrip />}
-      <div className="flex min-h-0 flex-1 flex-col desktop:flex-row-reverse">
+      <div className="relative flex min-h-0 flex-1 flex-col">
         <Suspense fallback={null}>
           {isListOpen && (
             <ErrorBoundary>
@@ -115,7 +120,7 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
             id="stage"
             role="tabpanel"
             aria-label={t`The swarm`}
-            className={`relative isolate h-full ${hasCuts ? 'min-h-[calc(var(--least-picture)-28px)]' : 'min-h-(--least-picture)'}`}
+            className="relative isolate h-full min-h-(--least-picture)"
           >
             <div
               ref={content}
@@ -135,6 +140,8 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
           </div>
           <ScrollCue />
         </div>
+        {hasCuts && <CutStrip />}
+        {hasTools && <ToolsMenu />}
       </div>
     </div>
   );

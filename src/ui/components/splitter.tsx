@@ -6,12 +6,15 @@ export function Splitter(props: {
   orientation: 'horizontal' | 'vertical';
   /** The size in pixels of the panel below or to the right of it. */
   value: number;
+  /** The panel is above or to the left of it instead. */
+  isReversed?: boolean;
   min: number;
   max: number;
   onChange: (value: number | null) => void;
   className?: string;
 }) {
   const { name, orientation, value, min, max, onChange, className = '' } = props;
+  const sign = props.isReversed ? -1 : 1;
   const drag = useRef<{ from: number; value: number } | null>(null);
   const clamp = (wanted: number) => Math.round(Math.min(max, Math.max(min, wanted)));
   const place = (event: PointerEvent) => (orientation === 'horizontal' ? event.clientY : event.clientX);
@@ -19,7 +22,7 @@ export function Splitter(props: {
     const step = { ArrowUp: 16, ArrowLeft: 16, ArrowDown: -16, ArrowRight: -16 }[event.key];
     if (step === undefined) return;
     event.preventDefault();
-    onChange(clamp(value + step));
+    onChange(clamp(value + sign * step));
   };
   // A horizontal one stays below its edge, because the outage marks lie just above it.
   const shape = orientation === 'horizontal' ? 'h-1.5 w-full cursor-row-resize' : 'w-2 h-full cursor-col-resize -ml-1';
@@ -39,7 +42,7 @@ export function Splitter(props: {
         event.currentTarget.setPointerCapture(event.pointerId);
       }}
       onPointerMove={(event) => {
-        if (drag.current) onChange(clamp(drag.current.value + drag.current.from - place(event)));
+        if (drag.current) onChange(clamp(drag.current.value + sign * (drag.current.from - place(event))));
       }}
       onPointerUp={() => {
         drag.current = null;

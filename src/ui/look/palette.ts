@@ -53,7 +53,7 @@ export const palettes: Readonly<Record<Theme, Palette>> = {
     danger: '#ff8f85',
     dangerSoft: '#331c1f',
     good: '#5fd39a',
-    terminal: '#070a0f',
+    terminal: '#131a26',
   },
   light: {
     stage: '#f3f5f9',

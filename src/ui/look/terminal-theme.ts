@@ -4,16 +4,17 @@ import { palettes, type Theme } from './palette.ts';
 
 /** Hues are reserved for identity, so the ANSI colours are shades of the text colour. */
 export function themeOf(theme: Theme): ITheme {
-  const { stage, t1, t2, t3 } = palettes[theme];
+  const { terminal, well, t1, t2, t3 } = palettes[theme];
+  const ground = theme === 'dark' ? terminal : well;
   return {
-    background: stage,
+    background: ground,
     foreground: t1,
     cursor: t1,
-    cursorAccent: stage,
+    cursorAccent: ground,
     selectionBackground: t1,
-    selectionForeground: stage,
+    selectionForeground: ground,
     selectionInactiveBackground: t3,
-    black: stage,
+    black: ground,
     red: t1,
     green: t1,
     yellow: t1,

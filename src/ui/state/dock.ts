@@ -1,70 +1,53 @@
 /**
- * The area below the picture: its layout, its tabs, and a phone's sheet. The layout follows the
- * user's last action: the terminal grows for a command's output, and gives the room back when an action starts a story.
- * A divider that was dragged stays where it is.
+ * The terminal with its tabs, and the panel that a phone shows below the picture. The dock rests at a height that only the
+ * window, the divider and a lesson's step decide. A listing, the Editor and the Browser raise it over the stage.
  */
 
 import { create } from 'zustand';
 import { isPhoneNow, SCROLLING, WIDE } from './breakpoints.ts';
 import { readSetting, writeSetting } from './settings.ts';
 
-/** Watch gives the room to the picture. Work shares it with the terminal. */
-export type Layout = 'watch' | 'work';
-
 export type DockTab = 'terminal' | 'editor' | 'browser';
+export type PhonePanel = 'inspector' | 'terminal' | 'lesson' | 'compare';
 
-interface StepLayout {
-  layout: Layout;
-  rows: number;
-  /** Neither longer output nor a story changes the rows. */
+interface StepDock {
+  /** The rows at which the dock rests; null for the window's own. */
+  rows: number | null;
+  /** The output of the step's own commands scrolls, and does not raise the dock. */
   holdsRows: boolean;
 }
 
 export interface DockState {
-  layout: Layout;
-  /** The height chosen with the divider, in pixels; null for the layout's own. */
+  /** The height chosen with the divider, in pixels. */
   height: number | null;
-  /** The rows that the terminal needs; null for the layout's own. */
-  rows: number | null;
-  /** The layout with which a lesson's step began. */
-  step: StepLayout | null;
-  /** Counts the times that the room was divided anew. Output from before then asks for no more rows. */
-  arrangement: number;
-  /** A command has printed something since then. */
-  hasOutput: boolean;
-  /** Only the tabs are shown. */
-  terminalFolded: boolean;
-  /** A followed request has the room, until it ends or the user asks for a tab. The other fields keep what comes back then. */
+  /** Null outside a lesson. */
+  step: StepDock | null;
+  isRaised: boolean;
+  /** The rows that the latest command has taken with its output. */
+  outputRows: number | null;
+  /** Counts the times that the dock was lowered. Output from before then does not raise it again. */
+  lowerings: number;
+  /** A lesson's step has no use for the terminal, so only the tabs are shown. */
+  isFolded: boolean;
+  /** A followed request must be in sight, until it ends or the user asks for a tab. The other fields keep what comes back then. */
   isYielding: boolean;
   terminalHost: string | null;
   tab: DockTab;
   /** On a wide window, the terminal stays in sight beside the editor or the Browser. */
   sideBySide: boolean;
-  /** The panel that a phone shows below the picture. */
-  sheet: 'inspector' | 'terminal' | 'lesson' | 'compare';
+  sheet: PhonePanel;
   sheetUp: boolean;
 }
 
-type LayoutChoice = Pick<DockState, 'layout' | 'height'>;
-
-const LAYOUT_SETTING = 'swarmscope.layout';
 const HEIGHT_SETTING = 'swarmscope.dock-height';
 
-/** Output of this many rows fits into Watch. */
-export const WATCH_ROWS = 4;
-/** A step keeps this many during a story, because its text may refer to the command's output. */
-const STEP_STORY_ROWS = 5;
-
-/** The user's own layout, which comes back when a lesson ends. */
-let choice = savedChoice();
-
-export const useDock = create<DockState>()(() => ({
-  ...choice,
-  rows: null,
+const store = create<DockState>()(() => ({
+  height: Number(readSetting(HEIGHT_SETTING)) || null,
   step: null,
-  arrangement: 0,
-  hasOutput: false,
-  terminalFolded: false,
+  isRaised: false,
+  outputRows: null,
+  lowerings: 0,
+  isFolded: false,
   isYielding: false,
   terminalHost: null,
   tab: 'terminal',
@@ -72,105 +55,148 @@ export const useDock = create<DockState>()(() => ({
   sheet: 'inspector',
   sheetUp: false,
 }));
+const { getState: get, setState: set, subscribe } = store;
 
-/** The editor and the Browser are of no use in a few rows, so they are always shown in Work. */
-export const shownLayout = ({ layout, tab, terminalFolded, isYielding }: DockState): Layout =>
-  terminalFolded || isYielding ? 'watch' : tab === 'terminal' ? layout : 'work';
+/** The dock's state can be read everywhere, and changed only by the functions of this file. */
+export const useDock = Object.assign(<Value>(select: (state: DockState) => Value): Value => store(select), {
+  getState: get,
+  subscribe,
+});
 
-function arrange(change: Partial<DockState>): void {
-  useDock.setState(({ arrangement }) => ({ ...change, arrangement: arrangement + 1, hasOutput: false }));
-}
+/** The Editor and the Browser are of no use in a few rows. A step that asks for one has given it its rows. */
+export const isDockRaised = ({ isRaised, tab, step, isFolded, isYielding }: DockState): boolean =>
+  !isFolded && !isYielding && (isRaised || (tab !== 'terminal' && !hasRoomForTab(step)));
 
-function remember(layout: Layout, height: number | null): void {
-  choice = { layout, height };
-  writeSetting(LAYOUT_SETTING, layout);
+/** The rows that a lesson's step gives the Browser, unless it names its own. */
+export const BROWSER_ROWS = 12;
+
+const hasRoomForTab = (step: StepDock | null): boolean => (step?.rows ?? 0) >= BROWSER_ROWS;
+
+// --- height -------------------------------------------------------------------------------------------------------------
+
+/** Moves the divider, and remembers its place for the next visit. Null gives the window's own height back. */
+export function setDockHeight(height: number | null): void {
   writeSetting(HEIGHT_SETTING, String(height ?? ''));
+  set({ height, isRaised: false, isFolded: false });
 }
 
-/** Changes the layout on the user's request, and remembers it for the next visit. */
-export function chooseLayout(layout: Layout, height: number | null = null): void {
-  remember(layout, height);
-  arrange({
-    ...choice,
-    rows: null,
-    terminalFolded: false,
-    isYielding: false,
-    ...(layout === 'watch' && { tab: 'terminal' }),
-  });
+export function raiseDock(): void {
+  set({ isRaised: true, outputRows: null, isFolded: false, isYielding: false });
 }
 
-/** Shows the layout of a lesson's step without remembering it. Null brings back the user's own. */
-export function setStepLayout(step: StepLayout | null): void {
-  if (!step) return arrange({ ...choice, step, rows: null, terminalFolded: false });
-  const { layout, rows } = step;
-  const height = layout === choice.layout ? choice.height : null;
-  arrange({ step, layout, rows, height, terminalFolded: layout === 'watch' });
+/** The Editor and the Browser stay open, because the user may be working in them while the cluster changes. */
+export function lowerTerminal(): void {
+  set(({ lowerings }) => ({ isRaised: false, outputRows: null, lowerings: lowerings + 1 }));
+}
+
+/** Lowers whichever tab is open. */
+export function lowerDock(): void {
+  lowerTerminal();
+  if (isDockRaised(get())) set({ tab: 'terminal' });
+}
+
+/** Raises the terminal if a command with its output needs more rows than it has. */
+export function noteOutputRows(needed: number, available: number): void {
+  const { step, isRaised, outputRows } = get();
+  if (step?.holdsRows || needed <= (outputRows ?? 0)) return;
+  set({ outputRows: needed, isRaised: isRaised || needed > available });
+}
+
+export function lowerForStory(): void {
+  lowerTerminal();
   revealPicture();
+}
+
+/** Takes the tabs and a phone's panel out of a followed request's way. Returns a function that brings them back. */
+export function yieldToRequest(): () => void {
+  const { sheetUp } = get();
+  set({ isYielding: true, sheetUp: false });
+  revealPicture();
+  return () => set((state) => ({ isYielding: false, sheetUp: state.sheetUp || sheetUp }));
+}
+
+// --- lessons ------------------------------------------------------------------------------------------------------------
+
+export function arrangeForStep(step: StepDock, tabs: Pick<DockState, 'tab' | 'sideBySide' | 'isFolded'>): void {
+  lowerTerminal();
+  set({ step, ...tabs });
+  revealPicture();
+}
+
+export function endStepArrangement(): void {
+  lowerTerminal();
+  set({ step: null, isFolded: false });
 }
 
 /** A step's rows are counted for its own commands, and not for those that the learner adds. */
 export function releaseStepRows(): void {
-  useDock.setState(({ step }) => ({ step: step && { ...step, holdsRows: false } }));
+  set(({ step }) => ({ step: step && { ...step, holdsRows: false } }));
 }
 
-/** The terminal grows to show a command with its output, up to the height of Work. */
-export function noteOutputRows(needed: number): void {
-  const { layout, height, rows, step, hasOutput } = useDock.getState();
-  if (!hasOutput) useDock.setState({ hasOutput: true });
-  if (height !== null || (step?.holdsRows && rows === step.rows)) return;
-  if (needed > (rows ?? (layout === 'work' ? Infinity : WATCH_ROWS)))
-    useDock.setState({ layout: 'work', rows: needed });
+// --- tabs ---------------------------------------------------------------------------------------------------------------
+
+export function showTab(tab: DockTab): void {
+  set({ tab, isFolded: false, isYielding: false });
 }
 
-/** Gives the terminal's rows back to the picture. */
-export function makeRoomForStory(): void {
-  const { layout, height, step } = useDock.getState();
-  revealPicture();
-  if (height !== null) return;
-  if (choice.layout === 'work' && choice.height === null) remember('watch', null);
-  if (layout === 'watch') arrange({});
-  else if (!step) arrange({ layout: 'watch', rows: null });
-  else arrange({ layout: step.layout, rows: step.holdsRows ? step.rows : STEP_STORY_ROWS });
+/** Leaves the Editor and the Browser, without opening a terminal that is folded. */
+export function closeTab(): void {
+  set({ tab: 'terminal' });
 }
 
-/** Gives the room of the tabs and of a phone's sheet to a followed request. Returns a function that takes it back. */
-export function yieldToRequest(): () => void {
-  const { sheetUp } = useDock.getState();
-  useDock.setState({ isYielding: true, sheetUp: false });
-  revealPicture();
-  return () => useDock.setState((state) => ({ isYielding: false, sheetUp: state.sheetUp || sheetUp }));
+export function setSideBySide(sideBySide: boolean): void {
+  set({ sideBySide });
+}
+
+/** Chooses whose terminal the dock has, without bringing it into sight. Null leaves the choice to the page. */
+export function setTerminalHost(terminalHost: string | null): void {
+  set({ terminalHost });
 }
 
 /** Brings a terminal into sight: that of `host`, or else the current one. */
 export function showTerminal(host?: string | null): void {
-  const { sideBySide, tab } = useDock.getState();
+  const { sideBySide, tab } = get();
   const staysOpen = sideBySide && matchMedia(WIDE).matches;
   showTab(staysOpen ? tab : 'terminal');
-  useDock.setState({ sheet: 'terminal', ...(host && { terminalHost: host }) });
+  set({ sheet: 'terminal', ...(host && { terminalHost: host }) });
   reveal('#terminal', 'nearest');
+}
+
+// --- a phone's panel ----------------------------------------------------------------------------------------------------
+
+/** Chooses the panel, and leaves its height as it is. */
+export function choosePanel(sheet: PhonePanel): void {
+  set({ sheet });
+}
+
+export function expandPanel(sheet: PhonePanel): void {
+  set({ sheet, sheetUp: true });
+}
+
+/** Brings the text of a lesson or a lab sheet to the front, also of the Editor and the Browser. */
+export function showGuide(): void {
+  set({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
+}
+
+export function closeGuide(): void {
+  if (get().sheet === 'lesson') choosePanel('inspector');
+}
+
+export function setPanelExpanded(sheetUp: boolean): void {
+  set({ sheetUp });
+}
+
+export function foldPhoneTerminal(isFolded: boolean): void {
+  set({ sheet: isFolded ? 'inspector' : 'terminal', tab: 'terminal', isYielding: false });
 }
 
 /** In a single column, a learner would lose their place in the lesson's text. */
 function revealPicture(): void {
-  if (!(useDock.getState().step && isPhoneNow())) reveal('main', 'start');
+  if (!(get().step && isPhoneNow())) reveal('main', 'start');
 }
 
 /** On a page that scrolls, brings a part into the window once it has been laid out. */
 function reveal(selector: string, block: ScrollLogicalPosition): void {
   if (matchMedia(SCROLLING).matches)
     requestAnimationFrame(() => document.querySelector(selector)?.scrollIntoView({ block }));
-}
-
-/** Below this height, Work has a compact caption and time bar. */
-export const SHORT_WINDOW = 820;
-
-export function showTab(tab: DockTab): void {
-  useDock.setState({ tab, terminalFolded: false, isYielding: false });
-}
-
-function savedChoice(): LayoutChoice {
-  const layout = readSetting(LAYOUT_SETTING);
-  if (layout !== 'watch' && layout !== 'work') return { layout: 'watch', height: null };
-  const height = Number(readSetting(HEIGHT_SETTING));
-  return { layout, height: height > 0 ? height : null };
 }

@@ -1,7 +1,7 @@
 /** The panel beside the picture, which holds the inspector or the History. */
 import { create } from 'zustand';
 import { useCluster } from './cluster-store.ts';
-import { useDock } from './dock.ts';
+import { expandPanel } from './dock.ts';
 
 export type InspectorTab = 'why' | 'facts' | 'events' | 'json';
 
@@ -29,5 +29,5 @@ export const useSidePanel = create<SidePanelState>()(() => ({
 export function showHistory(eventText = ''): void {
   useCluster.getState().select(null);
   useSidePanel.setState({ historyOpen: true, eventText });
-  useDock.setState({ sheet: 'inspector', sheetUp: true });
+  expandPanel('inspector');
 }

@@ -7,7 +7,7 @@ import { unlessAborted } from '../../state/abortable.ts';
 import { settleActivity } from '../../state/activity/activity.ts';
 import { recordIn } from '../../state/activity/record.ts';
 import { continueInCopy, duringActivity, type Runner } from '../../state/activity/switching.ts';
-import { useDock } from '../../state/dock.ts';
+import { expandPanel } from '../../state/dock.ts';
 import { anyCluster, isFirstClusterDeferred } from '../../state/first-cluster.ts';
 import { requestedClients, requestedScenario } from '../../state/requested-scenario.ts';
 import { sessionInUrl, sheetInUrl } from '../../state/requested-session.ts';
@@ -34,7 +34,7 @@ export const runRecord: Runner = async ({ activity }, view, signal) => {
       return settleActivity();
     case 'lesson':
     case 'homework': {
-      useDock.setState({ sheet: 'lesson', sheetUp: true });
+      expandPanel('lesson');
       const code = await loaded(signal, () => import('../../player/play/lesson-activity.ts'));
       return code?.runLesson(activity, view, signal);
     }

@@ -17,7 +17,7 @@ import { chapterOf } from '../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useDock } from '../../state/dock.ts';
+import { setPanelExpanded } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { presentLesson } from './present-lesson.ts';
 
@@ -69,7 +69,7 @@ export default function LessonPanel(): JSX.Element {
           variant="quiet"
           icon={ChevronDown}
           aria-label={t`Collapse the panel`}
-          onClick={() => useDock.setState({ sheetUp: false })}
+          onClick={() => setPanelExpanded(false)}
           data-control="cluster"
           className="desktop:hidden"
         />

@@ -1,6 +1,7 @@
 /** Offers the course's first lesson until the visitor has opened a lesson. */
 
 import { t } from '@lingui/core/macro';
+import { GraduationCap } from 'lucide-react';
 import { useEffect } from 'react';
 import { FIRST_LESSON } from '../../../course/first-lesson.ts';
 import { Button } from '../../components/button.tsx';
@@ -17,7 +18,6 @@ export function IntroOffer() {
   const hasLesson = useHasLessonColumn();
   // The name of an imported stack and its Assumptions button need the room.
   const isImported = useCluster((state) => state.start?.imported !== undefined);
-  const isWide = useMedia('(min-width: 1520px)');
   const isMedium = useMedia('(min-width: 1260px)');
   useEffect(() => {
     if (hasLesson) writeSetting(setting, 'offered');
@@ -28,10 +28,11 @@ export function IntroOffer() {
       tooltip={t`New to Swarm? Kill a container, kill the leader, follow a request and roll out an update.`}
       aria-label={isMedium ? t`Take the 10-minute intro` : undefined}
       onClick={() => void requestActivity({ kind: 'lesson', lesson: FIRST_LESSON })}
-      // On a phone the button is as high as its bar, so a transparent border keeps its outline off the edge.
-      className="border-accent! bg-accent-soft! font-semibold text-accent! max-md:px-2! phone:rounded-[11px]! phone:border-5! phone:border-transparent! phone:bg-clip-padding phone:px-1.5! phone:inset-ring phone:inset-ring-accent"
+      variant="inviting"
+      icon={GraduationCap}
+      className="mr-1 phone:mr-0 phone:rounded-[13px] phone:border-5 phone:border-transparent phone:bg-clip-padding phone:px-1.5"
     >
-      {isWide ? t`Take the 10-minute intro` : isMedium ? t`10-minute intro` : t`Intro`}
+      {isMedium ? t`10-minute intro` : t`Intro`}
     </Button>
   );
 }

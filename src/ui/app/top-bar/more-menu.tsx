@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import {
   ALargeSmall,
+  Captions,
   CircleQuestionMark,
   Columns2,
   Ellipsis,
@@ -10,6 +11,7 @@ import {
   GraduationCap,
   Info,
   Languages,
+  ListChecks,
   Moon,
   Presentation,
   Redo2,
@@ -17,43 +19,53 @@ import {
   Search,
   Sun,
   Upload,
+  X,
 } from 'lucide-react';
 import { type JSX, useRef, useState } from 'react';
 import { retrying } from '../../../lib/retry.ts';
 import { canTestFailures } from '../../actions/can-test.ts';
 import { chooseLanguage, languageName, otherLanguages } from '../../actions/language.ts';
 import { canStartOver, reverse, reversible, startOver } from '../../actions/undo.ts';
+import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
 import { AnchoredPopover } from '../../components/popover.tsx';
 import { Slider } from '../../components/slider.tsx';
+import { openList } from '../../features/problems/list-state.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { changeSettings } from '../../state/settings.ts';
+import { dismissRecaps } from '../../state/stories.ts';
 import { setTerminalTextSize, TEXT_FACTORS, useTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { chooseTheme } from '../../state/theme.ts';
 
-export function MoreMenu({ iconOnly, hasTeach }: { iconOnly: boolean; hasTeach: boolean }) {
+const CaptionOptions = lazyWithRetry(() => import('../../features/caption/caption-options.tsx'));
+
+type Setting = 'text-size' | 'caption';
+
+export function MoreMenu({ hasTeach }: { hasTeach: boolean }) {
   const button = useRef<HTMLButtonElement>(null);
-  const [showsSize, setShowsSize] = useState(false);
+  const [setting, setSetting] = useState<Setting | null>(null);
   return (
     <>
       <Menu
         ref={button}
         variant="quiet"
         placement="bottom end"
-        sections={() => sections(hasTeach, () => setShowsSize(true))}
-        {...(iconOnly ? { icon: Ellipsis, 'aria-label': t`More` } : { children: t`More` })}
+        sections={() => sections(hasTeach, setSetting)}
+        icon={Ellipsis}
+        aria-label={t`More`}
       />
-      {showsSize && button.current && (
+      {setting && button.current && (
         <AnchoredPopover
           anchor={button.current}
-          title={t`Terminal text size`}
+          title={setting === 'caption' ? t`Caption options` : t`Terminal text size`}
           placement="bottom end"
-          onClose={() => setShowsSize(false)}
+          onClose={() => setSetting(null)}
         >
-          <TextSize />
+          {setting === 'caption' ? <CaptionOptions /> : <TextSize />}
         </AnchoredPopover>
       )}
     </>
@@ -79,7 +91,7 @@ function TextSize(): JSX.Element {
 }
 
 /** A narrow bar has no room for Teach or Search, so the menu offers them. */
-function sections(hasTeach: boolean, openTextSize: () => void): MenuSection[] {
+function sections(hasTeach: boolean, openSetting: (setting: Setting) => void): MenuSection[] {
   const { theme, snapshot, select } = useCluster.getState();
   const ifSimulated = (item: MenuItem): MenuItem[] => (hasCapability('scenarios') ? [item] : []);
   const isNarrow = isPhoneNow();
@@ -106,6 +118,7 @@ function sections(hasTeach: boolean, openTextSize: () => void): MenuSection[] {
         ...ifSimulated({ label: t`Compare side by side`, icon: Columns2, onAction: () => openDialog('compare') }),
       ],
     },
+    { items: captionItems(() => openSetting('caption')) },
     {
       items: [
         ...(isNarrow
@@ -121,7 +134,7 @@ function sections(hasTeach: boolean, openTextSize: () => void): MenuSection[] {
         theme === 'dark'
           ? { label: t`Light theme`, icon: Sun, onAction: () => chooseTheme('light') }
           : { label: t`Dark theme`, icon: Moon, onAction: () => chooseTheme('dark') },
-        { label: t`Terminal text size…`, icon: ALargeSmall, onAction: openTextSize },
+        { label: t`Terminal text size…`, icon: ALargeSmall, onAction: () => openSetting('text-size') },
         ...otherLanguages().map((language) => ({
           label: languageName(language),
           icon: Languages,
@@ -140,6 +153,20 @@ function sections(hasTeach: boolean, openTextSize: () => void): MenuSection[] {
       ],
     },
   ];
+}
+
+/** The caption has room for three controls, and these are the rest. */
+function captionItems(openOptions: () => void): MenuItem[] {
+  const { snapshot, withheld } = useCluster.getState();
+  const { hidden } = useHiddenParts.getState();
+  const story = snapshot?.story;
+  const items: MenuItem[] = [];
+  if (!withheld && !hidden.includes('problems'))
+    items.push({ label: t`Problem list`, icon: ListChecks, onAction: openList });
+  if (hidden.includes('story')) return items;
+  if (story?.phase.is === 'recap')
+    items.push({ label: t`Dismiss the recap`, icon: X, onAction: () => dismissRecaps(story.trigger) });
+  return [...items, { label: t`Caption options`, icon: Captions, onAction: openOptions }];
 }
 
 function openFailureTest(): void {

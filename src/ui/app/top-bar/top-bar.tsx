@@ -13,8 +13,6 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { firstPaint } from '../../state/first-paint.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { hasOwnWorker } from '../../state/worker-client.ts';
-import ToolsMenu from '../../views/canvas/tools/tools-menu.tsx';
 import { FullScreenButton } from '../full-screen-button.tsx';
 import { IntroOffer } from './intro-offer.tsx';
 import { MoreMenu } from './more-menu.tsx';
@@ -22,23 +20,20 @@ import { ViewTabs } from './view-tabs.tsx';
 
 const SimulateButton = lazyWithRetry(() => import('./simulate-button.tsx'));
 const CopyNotes = lazyAfter(firstPaint, () => import('./copy-notes.tsx'));
-const UndoButtons = lazyAfter(firstPaint, () => import('./undo-buttons.tsx'));
 const AssumptionsButton = lazyAfter(firstPaint, () => import('./assumptions-button.tsx'));
 
 export function TopBar() {
-  const hasScenarios = useCapability('scenarios');
   const isTight = useMedia(TIGHT);
   return (
-    <header className="grid h-11 flex-none grid-cols-[minmax(0,1fr)_auto_minmax(max-content,1.45fr)] items-center gap-2 border-b border-line bg-card pr-2 pl-5 narrow:grid-cols-[minmax(0,1fr)_auto_auto] narrow:gap-1 narrow:pl-2 low:h-9">
+    <header className="grid h-12 flex-none grid-cols-[minmax(0,1fr)_auto_minmax(max-content,1fr)] items-center gap-2 pr-3 pl-5 narrow:grid-cols-[minmax(0,1fr)_auto_auto] narrow:gap-1 narrow:pl-2 low:h-9">
       <div className="flex min-w-0 items-center gap-1">
         <h1 translate="no" className="flex items-center gap-2 text-[17px] font-bold tracking-[-0.01em]">
           <Logo />
-          <span className="max-[1160px]:sr-only max-[1440px]:[&:lang(de)]:sr-only">Swarmscope</span>
+          <span className="max-md:sr-only">Swarmscope</span>
         </h1>
         <ScenarioButton />
-        {hasScenarios && <IntroOffer />}
       </div>
-      <div data-control="views" className="h-full">
+      <div data-control="views">
         <ViewTabs />
       </div>
       <Actions iconsOnly={isTight} />
@@ -47,20 +42,18 @@ export function TopBar() {
 }
 
 export function PhoneTopBar() {
-  const hasScenarios = useCapability('scenarios');
   return (
-    <header className="flex-none border-b border-line bg-card">
+    <header className="flex-none">
       <div className="flex min-h-11 items-center pr-1 pl-3">
         <h1 translate="no">
           <span className="sr-only">Swarmscope</span>
           <Logo size={22} />
         </h1>
         <ScenarioButton />
-        {hasScenarios && <IntroOffer />}
         <Actions iconsOnly isPhone />
       </div>
       {/* The picture needs the room of a row that would hold only one tab. */}
-      <div data-control="views" className="h-11 in-data-[hidden~=views]:hidden">
+      <div data-control="views" className="h-11 px-2 in-data-[hidden~=views]:hidden">
         <ViewTabs />
       </div>
     </header>
@@ -72,40 +65,15 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
   const isCopy = useCluster((state) => state.start?.name === 'taken-home');
   const isImported = useCluster((state) => state.start?.imported !== undefined);
   // The German labels set this width.
-  const hasRoomForTeach = useMedia('(min-width: 1260px)');
-  const dialogButton = { variant: 'quiet', 'aria-haspopup': 'dialog', className: 'font-semibold text-t1!' } as const;
+  const hasRoomForTeach = useMedia('(min-width: 1200px)');
+  const dialogButton = { variant: 'quiet', 'aria-haspopup': 'dialog' } as const;
   return (
-    <div className={`flex flex-none items-center justify-end ${isPhone ? 'ml-auto' : ''}`}>
-      {hasOwnWorker() && (
-        <div
-          data-control="cluster"
-          className={isPhone ? 'peer contents' : '@container flex min-w-16 flex-1 justify-end'}
-        >
-          <UndoButtons isPhone={isPhone} />
-        </div>
-      )}
-      <div data-control="tools" className="contents">
-        <ToolsMenu iconOnly={iconsOnly} />
-      </div>
+    <div className={`flex flex-none items-center justify-end desktop:gap-0.5 ${isPhone ? 'ml-auto' : ''}`}>
+      {hasScenarios && <IntroOffer />}
       {isCopy && <CopyNotes />}
       {isImported && <AssumptionsButton iconOnly={iconsOnly} />}
-      <Button
-        {...dialogButton}
-        // A narrow phone has no room for it, or none beside Undo. More has it too.
-        className="text-t1! max-[380px]:hidden max-[440px]:peer-has-[button]:hidden"
-        icon={Search}
-        aria-label={t`Search`}
-        tooltip={t`Search (also Ctrl+K)`}
-        onClick={() => openDialog('palette')}
-      />
       {hasScenarios ? (
         <>
-          <Button
-            {...dialogButton}
-            id="open-button"
-            className="font-semibold text-t1! max-[900px]:hidden"
-            onClick={() => openDialog('open')}
-          >{t`Open`}</Button>
           <Button
             {...dialogButton}
             onClick={() => openDialog('lessons')}
@@ -116,6 +84,12 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
               {t`Teach`}
             </Button>
           )}
+          <Button
+            {...dialogButton}
+            id="open-button"
+            className="max-[900px]:hidden"
+            onClick={() => openDialog('open')}
+          >{t`Open`}</Button>
           <Button
             {...dialogButton}
             data-control="share"
@@ -129,8 +103,17 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
           <SimulateButton />
         </Suspense>
       )}
+      <Button
+        {...dialogButton}
+        // A narrow phone has no room for it. More has it too.
+        className="max-[400px]:hidden"
+        icon={Search}
+        aria-label={t`Search`}
+        tooltip={t`Search (also Ctrl+K)`}
+        onClick={() => openDialog('palette')}
+      />
       <FullScreenButton />
-      <MoreMenu iconOnly={iconsOnly} hasTeach={!hasRoomForTeach} />
+      <MoreMenu hasTeach={!hasRoomForTeach} />
     </div>
   );
 }

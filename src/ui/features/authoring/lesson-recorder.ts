@@ -27,7 +27,7 @@ import { markdownDraft, newId, saveUserLesson, tidied, useUserLessons } from '..
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
-import { useDock } from '../../state/dock.ts';
+import { closeGuide, showGuide } from '../../state/dock.ts';
 import { eventsAfter, eventWithId } from '../../state/event-log.ts';
 import { useGuide } from '../../state/guide.ts';
 import { throttled } from '../../state/throttle.ts';
@@ -127,7 +127,7 @@ function open(lesson: Lesson, isRecording: boolean): void {
   void leaveActivity({ keepsCluster: true });
   closeDialog();
   useGuide.setState({ editingLesson: true });
-  useDock.setState({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
+  showGuide();
   set({ ...nothing, lesson, isRecording });
   beginStep();
 }
@@ -135,9 +135,8 @@ function open(lesson: Lesson, isRecording: boolean): void {
 export function closeRecorder(): void {
   set(nothing);
   before = null;
-  const { sheet } = useDock.getState();
   useGuide.setState({ editingLesson: false });
-  useDock.setState({ ...(sheet === 'lesson' && { sheet: 'inspector' }) });
+  closeGuide();
 }
 
 /** Takes the lesson from its beginning, as a learner would. */

@@ -1,135 +1,87 @@
 /**
  * The caption above the view says what matters most now and what comes next: the current phase of a story, a finding, or else
- * the state of the cluster. Its height depends only on its width and the layout, so the picture below never jumps.
+ * the state of the cluster. Its height depends only on the window, so the picture below never jumps.
  */
 
 import { t } from '@lingui/core/macro';
-import { Footprints, SlidersHorizontal } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect, useState } from 'react';
 import { retrying } from '../../../lib/retry.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { openWhy } from '../../actions/open-why.ts';
-import { killLeader, useCanFault } from '../../actions/quick-actions.ts';
-import { setStepByStep } from '../../actions/step-by-step.ts';
+import { useCanFault } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
-import { Popover } from '../../components/popover.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { firstPaint } from '../../state/first-paint.ts';
 import { isFollowing } from '../../state/followed.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useStories } from '../../state/stories.ts';
+import { mainControl, showsCount } from './caption-controls.ts';
+import { FaultsMenu, KillLeaderButton } from './faults-menu.tsx';
 import { FittedText } from './fitted-text.tsx';
-import { type StoryParts, useCaption, useIsGuided } from './use-caption.ts';
+import { type StoryParts, useCaption, useFindings, useIsGuided } from './use-caption.ts';
 
-const CaptionOptions = lazyWithRetry(() => import('./caption-options.tsx'));
 const HoldCaption = lazyWithRetry(() => import('./hold-caption.tsx'));
 
-/** `count` opens the problem list. It takes its room from the text, so that it moves no button. */
-export function Caption({ count }: { count: ReactNode }) {
+export interface CaptionProps {
+  /** Renders the count of problems, which opens their list. It takes its room from the text, so that it moves no button. */
+  count(isWanted: boolean): ReactNode;
+}
+
+export function Caption({ count }: CaptionProps) {
   const isHeld = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold));
   if (!isHeld) return <StoryCaption count={count} />;
   return (
-    <Suspense fallback={<div data-control="hold-caption" className="h-14 flex-none" />}>
+    <Suspense fallback={<div data-control="hold-caption" className="h-15 flex-none low:h-13" />}>
       <HoldCaption />
     </Suspense>
   );
 }
 
-function StoryCaption({ count }: { count: ReactNode }) {
+function StoryCaption({ count }: CaptionProps) {
   const parts = useStoryParts();
-  const { text, story, offer } = useCaption(parts);
+  const { text, story, offer, told = [] } = useCaption(parts);
   const follows = useCluster(isFollowing);
   const isSimulated = useCanFault();
+  const isGuided = useIsGuided();
   // In a lesson, finding the remedy is the student's part.
-  const fix = !useIsGuided() && isSimulated && text.fix;
+  const fix = !isGuided && isSimulated && text.fix;
+  const isStepping = useStories((state) => state.stepByStep);
+  const hidden = useHiddenParts((state) => state.hidden);
+  const main = mainControl({ story, isStepping, hasFix: Boolean(fix), hasRequest: offer !== undefined, hidden });
+  const hasCount = showsCount(useFindings(), told, Boolean(text.why));
   return (
     <div data-caption data-control="caption" className="@container flex-none in-data-reading:hidden">
-      <div className="flex h-14 gap-x-2 px-5 py-px @max-[640px]:h-auto @max-[640px]:flex-col @max-[640px]:px-3 @max-[640px]:py-0 compact:h-[52px] compact:flex-row compact:py-px desktop:low:px-2">
-        <div className="flex min-h-0 min-w-0 flex-1 gap-2 @max-[640px]:h-16 @max-[640px]:flex-none compact:h-auto compact:flex-1">
-          <FittedText text={text} className="flex-1" />
-          {count}
-        </div>
-        <div className="flex items-center justify-end gap-1 @max-[640px]:min-h-9 @max-[640px]:flex-wrap compact:flex-nowrap phone:min-h-11!">
-          {fix && parts && <parts.FixButton fix={fix} />}
-          {offer && !(fix && offer === 'failed') && parts && <parts.FollowButton offer={offer} />}
-          {story && parts && !(offer === 'typed' && story.phase.is === 'recap') && <parts.StoryButtons story={story} />}
-          <div className="flex items-center @max-[640px]:-order-1 @max-[640px]:mr-auto">
-            {text.why && <WhyButton subject={text.why} />}
-            {isSimulated && <StepByStepToggle />}
-            <OptionsButton />
-          </div>
-          {follows
-            ? parts && <parts.FollowingButtons />
-            : isSimulated && <KillLeaderButton isPrimary={!story && !offer && !fix} />}
+      <div className="flex h-15 gap-x-4 px-5 pb-1 @max-[640px]:h-auto @max-[640px]:flex-col @max-[640px]:px-4 desktop:low:h-13 desktop:low:flex-row desktop:low:gap-x-1 desktop:low:px-2 desktop:low:pb-0">
+        <FittedText
+          text={text}
+          className="flex-1 @max-[640px]:h-16 @max-[640px]:flex-none desktop:low:h-auto desktop:low:flex-1"
+        />
+        <div className="flex items-center justify-end gap-1.5 @max-[640px]:h-9 desktop:low:h-auto phone:h-11!">
+          {count(hasCount)}
+          {!hasCount && text.why && <WhyButton subject={text.why} />}
+          {follows ? (
+            parts && <parts.FollowingButtons />
+          ) : (
+            <>
+              {isSimulated && <FaultsMenu />}
+              {main === 'kill-leader' && isSimulated && <KillLeaderButton isPrimary={!isGuided} />}
+              {main === 'next' && parts && <parts.NextButton />}
+              {main === 'step-by-step' && parts && <parts.StepByStepButton />}
+              {main === 'replay' && story && parts && <parts.ReplayButton story={story} />}
+              {main === 'follow' && offer && parts && <parts.FollowButton offer={offer} />}
+              {main === 'fix' && fix && parts && <parts.FixButton fix={fix} />}
+            </>
+          )}
         </div>
       </div>
     </div>
   );
 }
 
-/** It keeps its place, and the keyboard focus, while the managers elect a new leader. */
-function KillLeaderButton({ isPrimary }: { isPrimary: boolean }) {
-  const hasSwarm = useCluster(({ snapshot }) => snapshot?.machines.some(({ role }) => role === 'manager') ?? false);
-  const leader = useCluster(({ snapshot }) => snapshot?.quorum?.leader ?? null);
-  const isGuided = useIsGuided();
-  if (!hasSwarm) return null;
-  return (
-    <Button
-      variant={isPrimary && leader && !isGuided ? 'primary' : 'default'}
-      size="large"
-      data-control="faults"
-      aria-disabled={!leader}
-      tooltip={leader ? <span translate="no">docker-machine kill {leader}</span> : t`There is no leader to kill.`}
-      className="min-w-[148px] font-semibold aria-disabled:opacity-45 low:min-w-0 low:px-2.5! @max-[1100px]:min-w-0 @max-[1100px]:px-2.5!"
-      onClick={() => leader && killLeader()}
-    >
-      {t`Kill the leader`}
-    </Button>
-  );
-}
-
-function StepByStepToggle(): ReactNode {
-  const stepByStep = useStories((state) => state.stepByStep);
-  return (
-    <Button
-      variant="quiet"
-      size="small"
-      icon={Footprints}
-      data-control="story"
-      aria-pressed={stepByStep}
-      tooltip={t`Pause at each step until you press Next`}
-      className="compact:hidden @max-[720px]:hidden"
-      onClick={() => setStepByStep(!stepByStep)}
-    >
-      <span className="@max-[860px]:sr-only">{t`Step by step`}</span>
-    </Button>
-  );
-}
-
-export function OptionsButton() {
-  return (
-    <Popover
-      variant="quiet"
-      size="small"
-      icon={SlidersHorizontal}
-      data-control="story"
-      aria-label={t`Caption options`}
-      title={t`Caption options`}
-      placement="bottom end"
-      content={() => <CaptionOptions />}
-    />
-  );
-}
-
 export function WhyButton({ subject }: { subject: ObjectRef }) {
   return (
-    <Button
-      variant="quiet"
-      size="small"
-      data-control="problems"
-      className="font-semibold text-accent!"
-      onClick={() => openWhy(subject)}
-    >
+    <Button variant="quiet" data-control="problems" onClick={() => openWhy(subject)}>
       {t`Why?`}
     </Button>
   );

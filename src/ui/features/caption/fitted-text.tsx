@@ -1,10 +1,10 @@
-/** The caption's text in a box of fixed size. */
+/** The caption's headline and second line, in a box of fixed size. A text that is too long for two lines runs on as one. */
 import type { ReactNode } from 'react';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import { useFittedType } from '../../components/use-fitted-type.ts';
 import { marked, WithCode } from '../../components/with-code.tsx';
 
-const SIZES = [19, 18, 17, 16, 15, 14, 13];
+const SIZES = [21, 19, 18, 17, 16, 15, 14, 13];
 
 /** Captures the middle of a long name. Its end tells the services of a stack apart. */
 const MIDDLE_OF_NAME = /(?<=(?:^|[^\w./:@-])[a-z\d][\w-]{7})([\w-]{8,})(?=[\w-]{12})/;
@@ -29,16 +29,23 @@ export function FittedText({
     <div
       ref={box}
       role="status"
-      className={`${className} min-h-0 min-w-0 overflow-y-auto leading-[1.2] font-[450] transition-none [overflow-wrap:anywhere] **:transition-none`}
+      className={`${className} min-h-0 min-w-0 overflow-y-auto leading-[1.2] transition-none [overflow-wrap:anywhere] **:transition-none`}
     >
       <p className="flex min-h-full items-center">
         <span>
-          <b className={isAlarming ? 'text-danger' : undefined}>
+          <b className={`block font-bold tracking-[-0.01em] in-data-tight:inline ${isAlarming ? 'text-danger' : ''}`}>
             <WithCode text={lead} misfit={misfit} prose={withShrinkingNames} />
           </b>{' '}
-          <WithCode text={rest} prose={withShrinkingNames} />
-          {/* A screen reader would read the whole caption again for each new count. */}
-          {visitors && <b aria-live="off"> {visitors}</b>}
+          <span className="mt-[0.1em] block text-[max(13px,0.715em)] text-t2 in-data-tight:inline in-data-tight:text-[1em]">
+            <WithCode text={rest} prose={withShrinkingNames} />
+            {/* A screen reader would read the whole caption again for each new count. */}
+            {visitors && (
+              <b aria-live="off" className="text-t1">
+                {' '}
+                {visitors}
+              </b>
+            )}
+          </span>
         </span>
       </p>
     </div>

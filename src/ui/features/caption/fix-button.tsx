@@ -22,7 +22,7 @@ export function FixButton({ fix }: { fix: QuickFix }): JSX.Element {
       data-control="problems"
       aria-disabled={isBusy}
       tooltip={'command' in fix ? <span translate="no">{fix.command}</span> : undefined}
-      className="aria-disabled:opacity-45"
+      size="large"
       onClick={() => isBusy || void apply()}
     >
       {fix.label}

@@ -29,7 +29,7 @@ export default function HoldCaption(): JSX.Element {
       : say(t`Raft messages are held.`, t`No change is committed until they are delivered.`);
   return (
     <div data-caption data-control="hold-caption" className="@container flex-none">
-      <div className="flex min-h-14 in-data-reading:min-h-0 items-center gap-x-4 px-5 @max-[560px]:flex-col @max-[560px]:items-stretch @max-[800px]:px-3">
+      <div className="flex min-h-15 low:min-h-13 in-data-reading:min-h-0 items-center gap-x-4 px-5 @max-[560px]:flex-col @max-[560px]:items-stretch @max-[800px]:px-3">
         <div className="flex h-14 min-w-0 flex-1 in-data-reading:hidden @max-[560px]:h-11 @max-[560px]:flex-none">
           <FittedText text={text} className="flex-1" />
         </div>
@@ -61,14 +61,7 @@ function nextMoveText(count: number, machines: readonly MachineView[], isPlaying
 
 /** A button that has nothing to do keeps the keyboard focus. */
 function MoveButton({ isIdle, onClick, ...button }: ButtonProps & { isIdle: boolean }): JSX.Element {
-  return (
-    <Button
-      {...button}
-      aria-disabled={isIdle}
-      className="aria-disabled:opacity-45 phone:px-1.5!"
-      onClick={isIdle ? undefined : onClick}
-    />
-  );
+  return <Button {...button} aria-disabled={isIdle} className="phone:px-1.5!" onClick={isIdle ? undefined : onClick} />;
 }
 
 function Moves({ isEmpty }: { isEmpty: boolean }): JSX.Element {

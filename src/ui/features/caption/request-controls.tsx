@@ -26,7 +26,7 @@ export function FollowButton({ offer }: { offer: RequestOffer }): JSX.Element | 
   );
   if (!useCanFollow() || !request) return null;
   return (
-    <Button variant="primary" icon={Route} onClick={() => void followRequest(request)}>
+    <Button variant="primary" size="large" icon={Route} onClick={() => void followRequest(request)}>
       {offer === 'typed' ? t`Follow this request` : t`Follow a failed request`}
     </Button>
   );
@@ -47,7 +47,7 @@ export function FollowingButtons(): JSX.Element {
   return (
     <>
       {isOver && (
-        <Button icon={RotateCcw} onClick={() => void seekStory(0).then(() => setPlaying(true))}>
+        <Button variant="quiet" icon={RotateCcw} onClick={() => void seekStory(0).then(() => setPlaying(true))}>
           {t`Replay`}
         </Button>
       )}
@@ -55,7 +55,6 @@ export function FollowingButtons(): JSX.Element {
         variant={isOver ? 'primary' : 'default'}
         size="large"
         shortcut="Escape"
-        className="font-semibold"
         onClick={() => void (isGuided ? stopFollowing() : lookAt('now'))}
       >
         {t`Back to now`}

@@ -1,17 +1,16 @@
-/** The controls of a story: Next in step-by-step mode, and Replay and Dismiss for its recap. */
+/** The controls of a story: Step by step and Next while it plays, and Replay for its recap. */
 
 import { t } from '@lingui/core/macro';
-import { RotateCcw, StepForward, X } from 'lucide-react';
-import { useEffect } from 'react';
+import { Footprints, RotateCcw, StepForward } from 'lucide-react';
+import { type JSX, useEffect } from 'react';
 import type { StoryView } from '../../../protocol/story.ts';
 import { click, onClicker } from '../../actions/clicker.ts';
-import { playNextCaption, showPreviousCaption, stepStoryBack } from '../../actions/step-by-step.ts';
+import { playNextCaption, setStepByStep, showPreviousCaption, stepStoryBack } from '../../actions/step-by-step.ts';
 import { lookAt, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { hasLesson } from '../../state/activity/activity.ts';
 import { historyKey, isPast, useCluster, wantedTime } from '../../state/cluster-store.ts';
 import { useGuide } from '../../state/guide.ts';
-import { dismissRecaps, useStories } from '../../state/stories.ts';
 
 /** Plays the story again from just before its trigger, then returns to the newest moment. Looking back changes nothing. */
 async function replay({ trigger }: StoryView): Promise<void> {
@@ -31,29 +30,31 @@ async function replay({ trigger }: StoryView): Promise<void> {
   });
 }
 
-export function StoryButtons({ story }: { story: StoryView }) {
-  const stepByStep = useStories((state) => state.stepByStep);
-  if (story.phase.is !== 'recap') return stepByStep && <NextButton />;
+export function ReplayButton({ story }: { story: StoryView }): JSX.Element {
   return (
-    <>
-      {story.steps.length > 1 && (
-        <Button data-control="story" icon={RotateCcw} onClick={() => void replay(story)}>
-          {t`Replay`}
-        </Button>
-      )}
-      <Button
-        data-control="story"
-        variant="quiet"
-        icon={X}
-        aria-label={t`Dismiss the recap`}
-        onClick={() => dismissRecaps(story.trigger)}
-      />
-    </>
+    <Button size="large" data-control="story" icon={RotateCcw} onClick={() => void replay(story)}>
+      {t`Replay`}
+    </Button>
+  );
+}
+
+/** The speed menu switches it off again. */
+export function StepByStepButton(): JSX.Element {
+  return (
+    <Button
+      size="large"
+      icon={Footprints}
+      data-control="story"
+      tooltip={t`Pause at each step until you press Next`}
+      onClick={() => setStepByStep(true)}
+    >
+      {t`Step by step`}
+    </Button>
   );
 }
 
 /** It stays enabled while a step plays, so that it keeps the keyboard focus. */
-function NextButton() {
+export function NextButton(): JSX.Element {
   const isPlaying = useCluster((state) => wantedTime(state).playing);
   useEffect(
     () =>
@@ -72,7 +73,7 @@ function NextButton() {
       shortcut="PageDown"
       tooltip={t`Play the next step`}
       aria-disabled={isPlaying}
-      className="aria-disabled:opacity-45"
+      size="large"
       onClick={() => click('next')}
     >
       {t`Next`}

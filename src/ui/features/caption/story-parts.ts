@@ -7,4 +7,4 @@ export { typedCaption } from '../../views/canvas/request/typed-caption.ts';
 export { describeChoice } from './caption-text.ts';
 export { FixButton } from './fix-button.tsx';
 export { FollowButton, FollowingButtons } from './request-controls.tsx';
-export { StoryButtons } from './story-controls.tsx';
+export { NextButton, ReplayButton, StepByStepButton } from './story-controls.tsx';

@@ -31,16 +31,18 @@ export const useFindings = (): readonly Finding[] => useCluster(({ snapshot }) =
 export const useIsGuided = (): boolean =>
   useActivity(({ activity }) => activity.kind !== 'free' && activity.kind !== 'comparison');
 
-interface Told {
+interface ShownCaption {
   text: CaptionText;
   /** The one that is told. */
   story: StoryView | null;
+  /** The ids of the findings that the text covers. */
+  told?: readonly string[];
   /** The request that can be followed from here. */
   offer?: RequestOffer;
 }
 
 /** `parts` is null until they have been loaded. */
-export function useCaption(parts: StoryParts | null): Told {
+export function useCaption(parts: StoryParts | null): ShownCaption {
   const findings = useFindings();
   const choice = chooseCaption(useShownStory(), findings);
   const told = useClusterCaption(choice, parts);
@@ -61,7 +63,7 @@ export function useCaption(parts: StoryParts | null): Told {
     : { ...told, offer: 'failed' };
 }
 
-function useClusterCaption(choice: CaptionChoice, parts: StoryParts | null): Told {
+function useClusterCaption(choice: CaptionChoice, parts: StoryParts | null): ShownCaption {
   const findings = useFindings();
   const healthy = useHealthyText(choice.is === 'healthy');
   const level = useSettings((state) => state.narratorLevel);
@@ -92,6 +94,7 @@ function useClusterCaption(choice: CaptionChoice, parts: StoryParts | null): Tol
   return {
     text: parts.withVisitors(parts.describeChoice(choice, findings, reader), choice, findings, visitors),
     story: choice.story,
+    told: [...(choice.story?.findings ?? []), ...(choice.is === 'finding' ? [choice.finding.id] : [])],
   };
 }
 

@@ -4,23 +4,21 @@
  */
 import { t } from '@lingui/core/macro';
 import { ClockAlert } from 'lucide-react';
-import { type JSX, type ReactNode, useEffect } from 'react';
+import { type JSX, useEffect } from 'react';
 import { spanText } from '../../../diagnosis/words/span-text.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { StaleView } from '../../../protocol/snapshot.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { OptionsButton, WhyButton } from './caption.tsx';
+import { type CaptionProps, WhyButton } from './caption.tsx';
 import { FittedText } from './fitted-text.tsx';
 import * as storyParts from './story-parts.ts';
 import { useCaption, useFindings } from './use-caption.ts';
 import { browserPage, monitorWatcherLink } from './watcher-link.ts';
 
-interface WatchedCaptionProps {
+interface WatchedCaptionProps extends CaptionProps {
   /** False on a wall display, which nobody operates. */
   hasControls: boolean;
-  /** The count of problems. */
-  count: ReactNode;
 }
 
 export default function WatchedCaption({ hasControls, count }: WatchedCaptionProps): JSX.Element {
@@ -33,16 +31,15 @@ export default function WatchedCaption({ hasControls, count }: WatchedCaptionPro
       data-caption={stale ? 'stale' : hasProblems ? 'problems' : 'fine'}
       className={`@container flex-none ${hasProblems ? 'bg-danger-soft shadow-[inset_5px_0_0_var(--danger)]' : ''}`}
     >
-      <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[84px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 compact:flex compact:h-[52px] compact:gap-x-2 compact:py-px">
+      <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[36px_32px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[84px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 desktop:low:flex desktop:low:h-13 desktop:low:gap-x-2 desktop:low:py-px">
         <div className={`flex min-h-0 min-w-0 flex-1 gap-2 ${stale ? 'col-span-2' : 'row-span-2'}`}>
           <FittedText text={text} className="flex-1" />
-          {count}
+          {count(true)}
         </div>
         {stale && <Age stale={stale} />}
         {hasControls && (
           <div className="col-start-2 row-start-2 flex items-center justify-end gap-1">
             {text.why && <WhyButton subject={text.why} />}
-            <OptionsButton />
           </div>
         )}
       </div>

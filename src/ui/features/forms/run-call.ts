@@ -8,7 +8,7 @@ import { freeTerminal } from '../../actions/container-terminal.ts';
 import { perform, shownTerminal } from '../../actions/effects.ts';
 import { followRequest, stopFollowing } from '../../actions/follow-request.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { showTerminal, useDock } from '../../state/dock.ts';
+import { setTerminalHost, showTerminal } from '../../state/dock.ts';
 import { call } from '../../state/worker-client.ts';
 import { TIMEOUT_SECONDS } from './call-command.ts';
 
@@ -20,7 +20,7 @@ export async function runCall(host: string, name: string, command: string, follo
   await stopFollowing();
   // An open shell would hold the output back.
   const terminalHost = await freeTerminal(host, shownTerminal());
-  if (terminalHost) useDock.setState({ terminalHost });
+  if (terminalHost) setTerminalHost(terminalHost);
   const { now } = await call({ call: 'moment' });
   const result = await perform({ type: 'command', host, command, skipsSeconds: LIMIT_SECONDS });
   const { snapshot } = useCluster.getState();

@@ -16,7 +16,7 @@ import {
   useLesson,
   visitOf,
 } from '../../player/store/lesson-store.ts';
-import { useDock } from '../../state/dock.ts';
+import { showGuide } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { endTitle } from './end-title.ts';
 import { ObstacleTitle } from './obstacle-notice.tsx';
@@ -32,7 +32,7 @@ export default function LessonBar(): JSX.Element {
   const obstacle = useObstacle((state) => (isCurrent ? state.obstacle : null));
   const moves = useLesson(({ watched }) => (step?.puzzle && isCurrent && !watched.foul ? watched.moves : undefined));
   const isDone = useLesson(canContinue) && step?.goals !== undefined;
-  const open = (): void => useDock.setState({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
+  const open = (): void => showGuide();
   return (
     <div
       className={`flex min-h-11 flex-none items-stretch border-y border-line ${obstacle ? 'bg-danger-soft' : mistake ? 'bg-accent-soft' : 'bg-card'}`}

@@ -18,7 +18,7 @@ import type { ActivityOf, TalkSource } from '../../state/activity/record.ts';
 import { atActivityEnd, enterActivity } from '../../state/activity/switching.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
-import { useDock } from '../../state/dock.ts';
+import { choosePanel, closeTab } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
 import { anyCluster } from '../../state/first-cluster.ts';
 import { isFollowing } from '../../state/followed.ts';
@@ -255,7 +255,7 @@ function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = fals
   waitsAt = Number.POSITIVE_INFINITY;
   [abandon, skip] = [new AbortController(), new AbortController()];
   stopTyping();
-  useDock.setState({ tab: 'terminal' });
+  closeTab();
   set({
     ...change,
     ...(plays && { commandHosts: [] }),
@@ -327,7 +327,7 @@ function showCommands({ talk, positions, at, status, commandHosts }: PresenterSt
   const stepHosts = !talk || status === 'improvising' ? null : hasBegun ? commandHosts : [];
   useProjectedTerminal.setState({ stepHosts });
   // A phone has its usual terminal, which unfolds for them.
-  if (stepHosts) useDock.setState({ sheet: stepHosts.length > 0 ? 'terminal' : 'inspector' });
+  if (stepHosts) choosePanel(stepHosts.length > 0 ? 'terminal' : 'inspector');
 }
 
 function showView(scene: Scene, { step, phase }: Position): void {

@@ -15,7 +15,7 @@ import { setClientRate } from '../../actions/quick-actions.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { latestSnapshot, performQuietly, withTokens } from '../../player/play/lesson-moves.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useDock } from '../../state/dock.ts';
+import { setTerminalHost } from '../../state/dock.ts';
 import { ensureSession, printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onCommandRun, onFaultCaused, send } from '../../state/worker-client.ts';
 
@@ -109,7 +109,7 @@ async function perform(move: Move, take: Take): Promise<void> {
   }
   const command = await withTokens(move.command);
   ownCommands.push(command);
-  useDock.setState({ terminalHost: move.host });
+  setTerminalHost(move.host);
   typeCommand(move.host, command);
   // The command starts before the next action, and before any time passes.
   await call({ call: 'advance', seconds: 0 });
@@ -127,7 +127,7 @@ function printFault(fault: Fault, snapshot: Snapshot): string | null {
   const host = (survivors.find(({ name }) => name === shown) ?? survivors[0])?.name ?? shown;
   const command = faultCommand(fault, snapshot, host);
   if (!command) return null;
-  useDock.setState({ terminalHost: host });
+  setTerminalHost(host);
   ensureSession(host);
   send({ type: 'terminal-note', host, text: command, isCommand: true });
   if (command.startsWith('docker-machine') && !hasExplainedMachine) {

@@ -1,4 +1,4 @@
-/** Whether the problem list is open. Only the user opens and closes it, so the picture beside it holds still. */
+/** Whether the problem list is open. Only the user opens and closes it. */
 import { create } from 'zustand';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';

@@ -17,8 +17,14 @@ interface Tally {
   count: number;
 }
 
-/** `hasControls` is false on a wall display, where the count is plain text. */
-export function ProblemCount({ hasControls }: { hasControls: boolean }): JSX.Element | null {
+interface Props {
+  /** False on a wall display, where the count is plain text. */
+  hasControls: boolean;
+  /** The caption has room for it. It is shown anyway while its list is open. */
+  isWanted: boolean;
+}
+
+export function ProblemCount({ hasControls, isWanted }: Props): JSX.Element | null {
   const { severity, count } = useCluster(useShallow(({ snapshot }) => worstOf(snapshot?.findings ?? [])));
   const isOpen = useIsListOpen();
   const isAlarming = severity === 'problem' && count > 0;
@@ -26,7 +32,7 @@ export function ProblemCount({ hasControls }: { hasControls: boolean }): JSX.Ele
   useTabStatus(isAlarming ? count : 0);
   if (!hasControls)
     return isAlarming ? <p className="mt-2.5 text-large font-bold whitespace-nowrap text-danger">{label}</p> : null;
-  if (count === 0 && !isOpen) return null;
+  if ((count === 0 || !isWanted) && !isOpen) return null;
   const [Icon, Chevron] = [SEVERITY_ICONS[count > 0 ? severity : 'note'], isOpen ? ChevronUp : ChevronDown];
   return (
     <Button
@@ -37,7 +43,7 @@ export function ProblemCount({ hasControls }: { hasControls: boolean }): JSX.Ele
       aria-expanded={isOpen}
       aria-controls={isOpen ? LIST_ID : undefined}
       onClick={isOpen ? closeList : openList}
-      className={`self-center tabular-nums @max-[900px]:gap-1! @max-[900px]:px-1.5! ${isAlarming ? 'border-danger!' : ''}`}
+      className="self-center tabular-nums @max-[900px]:gap-1! @max-[900px]:px-1.5!"
     >
       <Icon size={16} aria-hidden="true" className="@min-[900px]:hidden" />
       <span className="@min-[900px]:hidden">{count}</span>

@@ -1,5 +1,5 @@
 /**
- * The problem list. It takes its room from the picture instead of covering it, and stays open while the user works elsewhere.
+ * The problem list. It floats over the stage below its button, and stays open while the user works elsewhere.
  * Long lists are shown a page at a time, so that hundreds of findings cost no more than a few.
  */
 import { plural, t } from '@lingui/core/macro';
@@ -8,6 +8,7 @@ import { type JSX, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRe
 import type { Finding, Severity } from '../../../protocol/finding.ts';
 import { FindingEntry } from '../../actions/finding-entry.tsx';
 import { Button } from '../../components/button.tsx';
+import { floatingCard } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { findingsNow } from '../../state/findings.ts';
 import { useThrottled } from '../../state/hooks.ts';
@@ -21,7 +22,6 @@ const PAGE = 25;
 
 const titles: Record<Severity, string> = { problem: t`Problems`, progress: t`In progress`, note: t`Notes` };
 
-/** Where it can, its width leaves the 720 px that the Overview needs to keep its sidebar. */
 export default function ProblemList(): JSX.Element {
   const findings = useThrottled(useCluster.subscribe, findingsNow, REFRESH_MS);
   const groups = useMemo(() => groupFindings(findings), [findings]);
@@ -37,7 +37,7 @@ export default function ProblemList(): JSX.Element {
       aria-label={t`Problem list`}
       tabIndex={-1}
       onKeyDown={closeOnEscape}
-      className="relative flex min-h-0 flex-none flex-col overflow-hidden rounded-card border border-line2 bg-stage outline-none in-data-reading:hidden phone:mx-2 phone:mb-1 phone:max-h-[max(60%,min(240px,100%-4px))] desktop:my-1.5 desktop:mr-2 desktop:w-[clamp(264px,100%-730px,max(360px,23%))] desktop:max-w-1/2"
+      className={`absolute top-0 right-3 z-20 flex max-h-[max(160px,100%-var(--covered,0px)-4px)] flex-col overflow-hidden outline-none in-data-reading:hidden phone:left-3 phone:max-h-[max(60%,min(240px,100%-4px))] desktop:w-[max(360px,23%)] desktop:max-w-[max(264px,45%)] ${floatingCard}`}
     >
       <Button
         variant="quiet"

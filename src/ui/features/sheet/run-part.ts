@@ -16,7 +16,7 @@ import { notePart, type PartEnd, type PartRun, setValue, supersede, useSheet } f
 import { useActivity } from '../../state/activity/activity.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { isUndone, useCluster } from '../../state/cluster-store.ts';
-import { showTerminal, useDock } from '../../state/dock.ts';
+import { expandPanel, showTerminal } from '../../state/dock.ts';
 import { onCommandNeedsTime } from '../../state/paused-commands.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { ensureSession, sendInput } from '../../state/terminal-sessions.ts';
@@ -115,7 +115,7 @@ class PartRunner {
       });
     if (isCurrent && ending.failure) useSheet.setState({ goal: { part: id, hasFailed: true } });
     // On a phone, the terminal has taken the sheet's place.
-    if (isCurrent && (ending.failure || question) && isPhoneNow()) useDock.setState({ sheet: 'lesson', sheetUp: true });
+    if (isCurrent && (ending.failure || question) && isPhoneNow()) expandPanel('lesson');
     if (useSheet.getState().runs[id] === this.#run) notePart('runs', id, isCurrent ? question : undefined);
   }
 

@@ -15,12 +15,12 @@ import { Failure } from '../../player/controls/file-controls.tsx';
 import type { SavedSheet } from '../../player/sheet/saved-sheet.ts';
 import { restartSheet } from '../../player/sheet/sheet-activity.ts';
 import { useSheet } from '../../player/sheet/sheet-store.ts';
-import { useDock } from '../../state/dock.ts';
+import { expandPanel } from '../../state/dock.ts';
 
 /** `chosen` are the files of a folder that is offered for the sheet. */
 export function openSetup(chosen: readonly ChosenFile[] = []): void {
   useSheet.setState({ offeredFiles: chosen });
-  useDock.setState({ sheet: 'lesson', sheetUp: true });
+  expandPanel('lesson');
 }
 
 const close = (): void => useSheet.setState({ offeredFiles: null });

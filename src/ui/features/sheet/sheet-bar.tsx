@@ -3,10 +3,10 @@ import { t } from '@lingui/core/macro';
 import { ChevronUp } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
-import { useDock } from '../../state/dock.ts';
+import { showGuide } from '../../state/dock.ts';
 
 export function SheetBar(): JSX.Element {
-  const open = (): void => useDock.setState({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
+  const open = (): void => showGuide();
   return (
     <Button
       icon={ChevronUp}

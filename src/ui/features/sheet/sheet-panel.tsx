@@ -10,7 +10,7 @@ import { ResumedNote } from '../../player/controls/resumed-note.tsx';
 import { reportSheetFailure, restartSheet } from '../../player/sheet/sheet-activity.ts';
 import { type Open, titleOf, useSheet } from '../../player/sheet/sheet-store.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
-import { useDock } from '../../state/dock.ts';
+import { setPanelExpanded } from '../../state/dock.ts';
 import { changeSettings } from '../../state/settings.ts';
 import { useReadingPosition } from './reading-position.ts';
 import { openSetup, SetupDialog } from './setup-dialog.tsx';
@@ -104,7 +104,7 @@ function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & Open): JSX.Eleme
           variant="quiet"
           icon={ChevronDown}
           aria-label={t`Collapse the panel`}
-          onClick={() => useDock.setState({ sheetUp: false })}
+          onClick={() => setPanelExpanded(false)}
           className="desktop:hidden"
         />
         <CloseButton aria-label={t`Leave the sheet`} onClick={() => void leaveActivity()} />

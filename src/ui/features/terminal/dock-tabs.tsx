@@ -8,7 +8,7 @@ import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { WIDE } from '../../state/breakpoints.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { type DockTab, showTab, showTerminal, useDock } from '../../state/dock.ts';
+import { type DockTab, setSideBySide, showTab, showTerminal, useDock } from '../../state/dock.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { changeSettings, useSettings } from '../../state/settings.ts';
 import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
@@ -71,7 +71,7 @@ export function DockTabs({ host, isCovered, hasDocument }: DockTabsProps): JSX.E
 
 /** A second click on an open tab goes back to the terminal. */
 function Tab({ tab, label, className }: { tab: DockTab; label: string; className?: string }): JSX.Element {
-  const isOpen = useDock((state) => state.tab === tab && !state.terminalFolded && !state.isYielding);
+  const isOpen = useDock((state) => state.tab === tab && !state.isFolded && !state.isYielding);
   return (
     <Button
       variant="quiet"
@@ -87,7 +87,7 @@ function Tab({ tab, label, className }: { tab: DockTab; label: string; className
 
 function SideBySideButton(): JSX.Element | null {
   const sideBySide = useDock((state) => state.sideBySide);
-  const hasSecondTab = useDock((state) => state.tab !== 'terminal' && !state.terminalFolded && !state.isYielding);
+  const hasSecondTab = useDock((state) => state.tab !== 'terminal' && !state.isFolded && !state.isYielding);
   if (!hasSecondTab) return null;
   return (
     <Button
@@ -95,7 +95,7 @@ function SideBySideButton(): JSX.Element | null {
       size="small"
       icon={Columns2}
       aria-pressed={sideBySide}
-      onClick={() => useDock.setState({ sideBySide: !sideBySide })}
+      onClick={() => setSideBySide(!sideBySide)}
     >
       {t`Beside the terminal`}
     </Button>

@@ -8,12 +8,12 @@ const FULL_SCREEN = 24;
 /** Compose cuts its progress display to the terminal's height, so its output never shows how many rows it needs. */
 const FITS_ITSELF = /\bdocker[ -]compose\b[^|;&]* (up|down|create|start|stop|restart|kill|rm|pull|push)\b/;
 
-/** Output can arrive just before the snapshot with its story. The terminal must not grow only to shrink again. */
+/** Output can arrive just before the snapshot with its story. The terminal must not rise only to sink again. */
 const STORY_LAG_MS = 120;
 
 export function reportOutputRows(terminal: Terminal, host: string): { markCommand(): void; stop(): void } {
   let command: IMarker | undefined;
-  let arrangement = useDock.getState().arrangement;
+  let lowerings = useDock.getState().lowerings;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const forget = (): void => {
     command?.dispose();
@@ -21,9 +21,9 @@ export function reportOutputRows(terminal: Terminal, host: string): { markComman
   };
   const report = (): void => {
     timer = undefined;
-    if (!command || arrangement !== useDock.getState().arrangement) return;
+    if (!command || lowerings !== useDock.getState().lowerings) return;
     const { type, baseY, cursorY } = terminal.buffer.active;
-    noteOutputRows(type === 'alternate' ? FULL_SCREEN : baseY + cursorY - command.line + 1);
+    noteOutputRows(type === 'alternate' ? FULL_SCREEN : baseY + cursorY - command.line + 1, terminal.rows);
   };
   terminal.onWriteParsed(() => {
     timer ??= setTimeout(report, STORY_LAG_MS);
@@ -38,10 +38,10 @@ export function reportOutputRows(terminal: Terminal, host: string): { markComman
     clearTimeout(timer);
     report();
     forget();
-    arrangement = useDock.getState().arrangement;
+    lowerings = useDock.getState().lowerings;
     if (on !== host) return;
     markCommand();
-    if (FITS_ITSELF.test(line) && !isRunningScript()) noteOutputRows(FULL_SCREEN);
+    if (FITS_ITSELF.test(line) && !isRunningScript()) noteOutputRows(FULL_SCREEN, terminal.rows);
   });
   const stop = (): void => {
     stopMarking();

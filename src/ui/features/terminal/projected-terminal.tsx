@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { AArrowDown, AArrowUp } from 'lucide-react';
 import { type JSX, useEffect, useLayoutEffect, useState } from 'react';
 import { Button } from '../../components/button.tsx';
-import { useDock } from '../../state/dock.ts';
+import { closeTab, useDock } from '../../state/dock.ts';
 import { useWindowHeight } from '../../state/hooks.ts';
 import { projectedTypeSize, stopTyping, useProjectedTerminal } from '../../state/projected-terminal.ts';
 import { changeTerminalTextSize, nextTerminalTextSize, useTerminalTextSize } from '../../state/terminal-text-size.ts';
@@ -20,7 +20,7 @@ export function ProjectedTerminal(): JSX.Element {
   const windowHeight = useWindowHeight();
   useLayoutEffect(() => {
     useProjectedTerminal.setState({ isShown: true });
-    useDock.setState({ tab: 'terminal' });
+    closeTab();
     return () => useProjectedTerminal.setState({ isShown: false, isTyping: false, height: 0 });
   }, []);
   const rows = Math.max(useSlowToShrink(height, isTyping), Math.ceil(RESERVED_EMS * projectedTypeSize()));
@@ -31,7 +31,7 @@ export function ProjectedTerminal(): JSX.Element {
       className={`flex-none ${isOpen || height > 0 ? '' : 'opacity-0'}`}
       style={{ height: hasOtherTab ? windowHeight * 0.45 : rows + PADDING + (isOpen ? TABS_HEIGHT : 0) }}
     >
-      <TerminalPanel isProjected hidesTabs={!isOpen} layoutButton={<Controls />} />
+      <TerminalPanel isProjected hidesTabs={!isOpen} heightButton={<Controls />} />
     </div>
   );
 }
@@ -51,7 +51,7 @@ function useSlowToShrink(height: number, isSlow: boolean): number {
 function Controls(): JSX.Element {
   useTerminalTextSize();
   const close = (): void => {
-    useDock.setState({ tab: 'terminal' });
+    closeTab();
     stopTyping();
   };
   return (

@@ -1,6 +1,7 @@
 /** Commands to run with one click: as many as fit on the line. */
 
 import { t } from '@lingui/core/macro';
+import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showTerminal } from '../../state/dock.ts';
@@ -8,9 +9,9 @@ import { typeCommand } from '../../state/terminal-sessions.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
 import { suggestions } from './suggestions.ts';
 
-/** The width of a character of the 12 px monospaced font, and a chip's padding, border and gap. */
-const CHARACTER_WIDTH = 7.25;
-const CHIP_EXTRA = 28;
+/** The width of a character of the 13 px monospaced font, and a chip's padding and gap. */
+const CHARACTER_WIDTH = 7.85;
+const CHIP_EXTRA = 24;
 const MOST_SHOWN = 3;
 
 export function SuggestedCommands({ host, className }: { host: string; className: string }) {
@@ -40,17 +41,17 @@ export function SuggestedCommands({ host, className }: { host: string; className
       className={`flex min-w-0 flex-1 items-center justify-end gap-1.5 ${className}`}
     >
       {shown.map((command, position) => (
-        <button
+        <Button
           // biome-ignore lint/suspicious/noArrayIndexKey: a chip keeps the focus when running it changes its command.
           key={position}
-          type="button"
+          size="small"
           {...singlePress}
           onClick={() => run(command)}
           translate="no"
-          className="h-6 flex-none rounded-full border border-line2 px-2.5 font-mono text-caption whitespace-nowrap text-t2 hover:bg-raise hover:text-t1 phone:h-11 phone:rounded-control"
+          className="font-mono font-normal!"
         >
           {command}
-        </button>
+        </Button>
       ))}
     </fieldset>
   );

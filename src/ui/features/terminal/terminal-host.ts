@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { hasCapability, onlyShell } from '../../state/capabilities.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
-import { useDock } from '../../state/dock.ts';
+import { setTerminalHost, useDock } from '../../state/dock.ts';
 import { moveTerminal } from '../../state/terminal-sessions.ts';
 
 /** Returns the chosen host while it exists, otherwise the first one. */
@@ -37,7 +37,7 @@ export function startFollowingLiveHost(): void {
     if (!target) return;
     const from = current.name;
     const to = target.name;
-    useDock.setState({ terminalHost: to });
+    setTerminalHost(to);
     // The note stays on the screen after the node has come back.
     moveTerminal(from, to, t`${from} went down, so this terminal moved to ${to}.`);
   };

@@ -50,8 +50,8 @@ interface TerminalPanelProps {
   hidesTabs?: boolean;
   /** Absent where the panel cannot be folded. */
   onFold?: (folded: boolean) => void;
-  /** The controls that size the panel, such as the button that switches between Watch and Work. */
-  layoutButton?: ReactNode;
+  /** The button that raises and lowers the panel. */
+  heightButton?: ReactNode;
   /** The splitter that sizes the panel. */
   children?: ReactNode;
 }
@@ -61,7 +61,7 @@ export function TerminalPanel({
   isProjected,
   hidesTabs,
   onFold,
-  layoutButton,
+  heightButton,
   children,
 }: TerminalPanelProps) {
   const host = useTerminalHost();
@@ -82,13 +82,13 @@ export function TerminalPanel({
     };
   }, [host, sessionNumber]);
   return (
-    <section aria-label={t`Terminals`} className="relative flex h-full flex-col bg-stage">
+    <section aria-label={t`Terminals`} className="relative flex h-full flex-col bg-terminal">
       {children}
       <div
         id="terminal-tabs"
         hidden={hidesTabs}
         data-theme="dark"
-        className="flex h-8 flex-none items-center gap-1 border-t border-line bg-stage px-2 text-t1 phone:h-auto phone:min-h-12 phone:flex-wrap phone:gap-0 phone:px-1"
+        className="flex h-9 flex-none items-center gap-1 px-2 text-t1 phone:h-auto phone:min-h-12 phone:flex-wrap phone:gap-0 phone:px-1"
       >
         {host && <DockTabs host={host} isCovered={isCovered} hasDocument={editor !== null} />}
         {host && hasLesson && <PromptButton isShown={folded} />}
@@ -98,7 +98,7 @@ export function TerminalPanel({
             className={folded || isCovered ? '' : 'phone:order-last phone:mb-1 phone:basis-full phone:justify-start'}
           />
         )}
-        {layoutButton}
+        {heightButton}
         {/* A phone's keyboard has no Ctrl key. */}
         {host && !folded && !isCovered && (
           <Button variant="quiet" size="small" className="desktop:hidden" onClick={() => sendInput(host, '\x03')}>
@@ -124,7 +124,7 @@ export function TerminalPanel({
         {/* A covered terminal keeps its size, because it counts its columns. */}
         <div
           data-theme="dark"
-          className={`absolute inset-y-0 left-0 flex flex-col bg-stage text-t1 ${isBeside ? 'w-1/2' : 'w-full'} ${isCovered ? 'invisible' : ''}`}
+          className={`absolute inset-y-0 left-0 flex flex-col text-t1 ${isBeside ? 'w-1/2' : 'w-full'} ${isCovered ? 'invisible' : ''}`}
         >
           {isRecorded && <p className="px-4 font-mono text-small text-t2">{t`Loading the simulator`}</p>}
           <div className="relative min-h-0 flex-1">{host && <TerminalBody host={host} />}</div>
@@ -135,7 +135,7 @@ export function TerminalPanel({
         {tab !== 'terminal' && (
           <section
             aria-label={tab === 'browser' ? t`Browser window` : t`Editor`}
-            className={`absolute inset-y-0 right-0 ${isBeside ? 'w-1/2 border-l border-line2' : 'w-full'}`}
+            className={`absolute inset-y-0 right-0 bg-card ${isBeside ? 'w-1/2' : 'w-full'}`}
           >
             <Suspense fallback={null}>
               <ErrorBoundary resetKey={tab}>

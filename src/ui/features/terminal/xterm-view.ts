@@ -10,6 +10,7 @@ import '@xterm/xterm/css/xterm.css';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { fontMono } from '../../look/palette.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { lowerTerminal, useDock } from '../../state/dock.ts';
 import { loadFonts } from '../../state/fonts.ts';
 import { clearPreview } from '../../state/preview-state.ts';
 import { stopTyping, useProjectedTerminal } from '../../state/projected-terminal.ts';
@@ -114,6 +115,10 @@ function keepForTerminal(event: KeyboardEvent, terminal: Terminal): boolean {
   }
   if (event.key === 'Escape' && useProjectedTerminal.getState().isTyping) {
     stopTyping();
+    return false;
+  }
+  if (event.key === 'Escape' && useDock.getState().isRaised) {
+    lowerTerminal();
     return false;
   }
   if (!event.ctrlKey || event.altKey || event.metaKey) return true;

@@ -9,12 +9,10 @@ import { Menu } from '../../components/menu.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
-import { SHORT_WINDOW, shownLayout, useDock } from '../../state/dock.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
-import { useWindowHeight } from '../../state/hooks.ts';
 import { showHistory, useSidePanel } from '../../state/side-panel.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 import { Track } from './track.tsx';
@@ -22,12 +20,9 @@ import { Clock, PlayButton, Transport } from './transport.tsx';
 import { WayBack } from './way-back.tsx';
 
 export function TimeBar({ phone = false, isLow = false }: Pick<ScrubberProps, 'phone' | 'isLow'>) {
-  // A lesson's step sizes the terminal itself, and so leaves room for the strip that it asks for.
-  const isWorking = useDock((state) => shownLayout(state) === 'work' && (!state.step || state.rows === null));
-  const windowHeight = useWindowHeight();
   return (
     <section aria-label={t`Time`} className="flex-none border-t border-line bg-card">
-      <Scrubber phone={phone} isLow={isLow} mayGrow={!phone && !(isWorking && windowHeight < SHORT_WINDOW)}>
+      <Scrubber phone={phone} isLow={isLow}>
         <HistoryButton />
       </Scrubber>
     </section>

@@ -10,7 +10,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { Inventory } from '../../../protocol/inventory.ts';
 import type { BranchView } from '../../../protocol/worker-messages.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useDock } from '../../state/dock.ts';
+import { setTerminalHost } from '../../state/dock.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { call, fetchEvents, revealWithheld } from '../../state/worker-client.ts';
@@ -30,7 +30,7 @@ export function hideFault(): void {
   const state = useLesson.getState();
   if (!isDiagnosing(state)) return;
   // An open terminal would announce that its host goes down.
-  useDock.setState({ terminalHost: stepOf(state)?.host ?? null });
+  setTerminalHost(stepOf(state)?.host ?? null);
   useCluster.getState().withhold(maskSnapshot);
 }
 

@@ -9,7 +9,7 @@ import { setPlaying } from '../../actions/time-control.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { type CommandEnd, endOf } from '../../state/command-ends.ts';
-import { showTerminal, useDock } from '../../state/dock.ts';
+import { setSideBySide, setTerminalHost, showTerminal, useDock } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onTerminalOutput, send } from '../../state/worker-client.ts';
@@ -106,10 +106,10 @@ export async function perform(move: Move): Promise<Outcome> {
 
 export async function runInTerminal(host: string, command: string): Promise<Outcome> {
   // The step's page stays in sight where there is room for both.
-  if (useDock.getState().tab === 'browser') useDock.setState({ sideBySide: true });
+  if (useDock.getState().tab === 'browser') setSideBySide(true);
   // On a phone, the terminal would take half of the picture.
   const isQuiet = isPhoneNow() && DETACHED.test(command);
-  if (isQuiet) useDock.setState({ terminalHost: host });
+  if (isQuiet) setTerminalHost(host);
   else showTerminal(host);
   const isOff = useCluster.getState().snapshot?.machines.find(({ name }) => name === host)?.power !== true;
   const ended = endOf(host, command);

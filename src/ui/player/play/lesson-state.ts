@@ -15,7 +15,7 @@ import { atActivityEnd, duringActivity, enterActivity, leaveActivity } from '../
 import { useClusterOwner } from '../../state/cluster-owner.ts';
 import { onNewSession, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
-import { useDock } from '../../state/dock.ts';
+import { choosePanel, closeGuide, expandPanel, showGuide } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useOpening } from '../../state/opening.ts';
@@ -99,7 +99,7 @@ export function beginLesson(lesson: Lesson, beginning: Beginning = { startsOver:
   set({ ...next, reached: stepIndex, busy: 'beginning' });
   useGuide.setState({ editingLesson: false });
   closeDialog();
-  useDock.setState({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
+  showGuide();
   const begin = async (signal: AbortSignal): Promise<void> => {
     await unlessAborted(signal, ended);
     await beginInNewCluster(lesson, stepIndex, signal);
@@ -328,7 +328,7 @@ function endLesson(): void {
   // The same incident may be about to begin again.
   if (!hasLesson() || useActivity.getState().phase === 'ready') void revealWithheld();
   set(notStarted);
-  useDock.setState({ ...(useDock.getState().sheet === 'lesson' && { sheet: 'inspector' }) });
+  closeGuide();
 }
 
 /** Goes to a step. The first time, a graded challenge replaces the cluster by its own. */
@@ -410,7 +410,7 @@ async function playOpening(signal: AbortSignal): Promise<void> {
     await playMoves(step.run.map(moveOf), 'running', signal);
     await unlessAborted(signal, noteOpened());
     // On a phone, a command has put the terminal in front of a text that has not been read yet.
-    useDock.setState({ sheet: 'lesson' });
+    choosePanel('lesson');
   }
   if (step.time === 'paused') holdTime();
   followEarlierRequest();
@@ -450,7 +450,7 @@ function openNextStep(): void {
   if (!lesson) return;
   noteUserWork();
   forgetResumption();
-  useDock.setState({ sheet: 'lesson', sheetUp: true });
+  expandPanel('lesson');
   if (stepIndex + 1 < lesson.steps.length) return openStep(stepIndex + 1);
   const { length } = lesson.steps;
   stopWatching();

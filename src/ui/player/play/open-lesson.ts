@@ -8,7 +8,7 @@ import { unlessAborted } from '../../state/abortable.ts';
 import { duringActivity, resumeWork } from '../../state/activity/switching.ts';
 import { workOn } from '../../state/activity/work-on.ts';
 import { closeDialog } from '../../state/dialog.ts';
-import { useDock } from '../../state/dock.ts';
+import { expandPanel } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { storedWork } from '../../state/stored-work.ts';
 import { lessonWithId } from '../store/lesson-lookup.ts';
@@ -75,5 +75,5 @@ export function useRunningLesson(): string | null {
 
 export function returnToLesson(): void {
   closeDialog();
-  useDock.setState({ sheet: 'lesson', sheetUp: true });
+  expandPanel('lesson');
 }

@@ -1,30 +1,30 @@
-/** Chooses the layout and the panels that a lesson's step asks for. */
+/** Chooses the panels that a lesson's step asks for. */
 
 import { asksForHistory } from '../../../course/format/lesson.ts';
 import { useAskedPanels } from '../../state/asked-panels.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
-import { setStepLayout, useDock } from '../../state/dock.ts';
+import { arrangeForStep, BROWSER_ROWS, setTerminalHost } from '../../state/dock.ts';
 import { useRaftPanel } from '../../state/raft-panel.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
 import type { StepSettings } from './step-settings.ts';
 
-export function openStepPanels({ panels, host, rows, holdsRows }: StepSettings): void {
+export function openStepPanels({ panels, host, rows }: StepSettings): void {
   const hasTerminal = panels.includes('terminal');
   const hasBrowser = panels.includes('browser');
-  setStepLayout({
-    layout: hasTerminal || hasBrowser ? 'work' : 'watch',
-    rows,
-    // On a phone, lines wrap.
-    holdsRows: holdsRows && !isPhoneNow(),
-  });
+  // On a phone, lines wrap, and the Browser would cover the text, so the step offers a button for it.
+  const isPhone = isPhoneNow();
+  const opensBrowser = hasBrowser && !isPhone;
+  arrangeForStep(
+    { rows: opensBrowser ? Math.max(rows ?? 0, BROWSER_ROWS) : rows, holdsRows: rows !== null && !isPhone },
+    {
+      tab: opensBrowser ? 'browser' : 'terminal',
+      sideBySide: hasTerminal && hasBrowser,
+      isFolded: !hasTerminal && !hasBrowser,
+    },
+  );
+  if (host !== null) setTerminalHost(host);
   useAskedPanels.setState({ panels: [...panels] });
   useSidePanel.setState({ historyOpen: asksForHistory(panels) });
   const raftPanel = panels.find((panel) => panel === 'log' || panel === 'messages');
   if (raftPanel) useRaftPanel.setState({ raftPanel });
-  useDock.setState({
-    ...(host !== null && { terminalHost: host }),
-    // On a phone the Browser would cover the text, so the step offers a button for it.
-    tab: hasBrowser && !isPhoneNow() ? 'browser' : 'terminal',
-    sideBySide: hasTerminal && hasBrowser,
-  });
 }

@@ -5,12 +5,9 @@ import type { Micros } from '../../../protocol/events.ts';
 import { AFTERMATH_SECONDS, followRequest, leaveStory } from '../../actions/follow-request.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { duringActivity } from '../../state/activity/switching.ts';
-import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useDock } from '../../state/dock.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { call, onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
-import { painted } from '../../views/canvas/painted.ts';
 import { awaitsAnswer, stepOf, useLesson, visitOf } from '../store/lesson-store.ts';
 
 const get = useLesson.getState;
@@ -81,10 +78,6 @@ async function followIfEnded(): Promise<void> {
   await opening.finally(() => {
     opening = null;
   });
-  if (host === null || typed!.run.count === 1 || isPhoneNow()) return;
-  // A story takes the terminal's room, but tells only one of the answers that a loop has printed.
-  await painted();
-  useDock.setState({ isYielding: false });
 }
 
 /** Counts the commands, because a story that began during one would keep it waiting. */

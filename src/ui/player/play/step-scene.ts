@@ -6,7 +6,7 @@ import { setPlaying } from '../../actions/time-control.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { useAskedPanels } from '../../state/asked-panels.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { setStepLayout } from '../../state/dock.ts';
+import { endStepArrangement } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { useGuide } from '../../state/guide.ts';
@@ -75,7 +75,7 @@ export function clearScene(): void {
   useSpotlight.setState({ names: [], pointed: null });
   showDrawings();
   useGuide.setState({ snippets: [] });
-  setStepLayout(null);
+  endStepArrangement();
   useAskedPanels.setState({ panels: null });
   setStepping(false);
   heldAfter = null;

@@ -6,9 +6,8 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 export interface StepSettings {
   view: LessonView;
   panels: readonly LessonPanel[];
-  rows: number;
-  /** The step has named its rows. */
-  holdsRows: boolean;
+  /** The terminal's rows, if the step names them. */
+  rows: number | null;
   /** The host whose terminal is shown, or null to keep the current one. */
   host: string | null;
   url: string | null;
@@ -16,9 +15,6 @@ export interface StepSettings {
   draw: Step['draw'];
   snippets: readonly string[];
 }
-
-/** The terminal begins with these, and grows with the output. */
-const ROWS = { guided: 5, challenge: 8 } as const;
 
 /** `start` is the cluster at the step's start. */
 export function settingsOf(lesson: Lesson, index: number, start: Snapshot): StepSettings {
@@ -28,14 +24,13 @@ export function settingsOf(lesson: Lesson, index: number, start: Snapshot): Step
     return move.kind === 'command' ? move.host : text;
   };
   const host = step.host ?? firstCommandHost(step);
-  // The layout does not change for a single step of text between two that use the terminal.
+  // The terminal does not fold for a single step of text between two that use the terminal.
   const keepsTerminal = [index - 1, index + 1].every((other) => usesTerminal(lesson.steps[other]));
   const panels = step.panels ?? (usesTerminal(step) || keepsTerminal ? ['terminal'] : []);
   return {
     view: viewOf(lesson, index),
     panels: step.url && !panels.includes('browser') ? [...panels, 'browser'] : panels,
-    rows: step.rows ?? (step.kind === 'challenge' ? ROWS.challenge : ROWS.guided),
-    holdsRows: step.rows !== undefined,
+    rows: step.rows ?? null,
     host: host === undefined ? null : resolve(host),
     url: step.url === undefined ? null : resolve(step.url),
     spotlight: (step.spotlight ?? []).map(resolve),

@@ -24,7 +24,7 @@ import { workOn } from '../../state/activity/work-on.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog, openDialog } from '../../state/dialog.ts';
-import { useDock } from '../../state/dock.ts';
+import { expandPanel } from '../../state/dock.ts';
 import { noteUserWork, storedWork } from '../../state/stored-work.ts';
 import { loadScenario } from '../../state/worker-client.ts';
 import { newSheet } from './new-sheet.ts';
@@ -45,7 +45,7 @@ export function parseSheet(saved: SavedSheet): Open {
 export function showSheet(open: Open, ends: SheetState['ends'] = {}): void {
   atActivityEnd(() => void useSheet.setState(NO_SHEET));
   useSheet.setState({ ...NO_SHEET, open, ends });
-  useDock.setState({ sheet: 'lesson', sheetUp: true });
+  expandPanel('lesson');
   useActivity.setState({ title: titleOf(open.sheet) });
   settleActivity({ details: savedDetails(useSheet.getState()) });
 }

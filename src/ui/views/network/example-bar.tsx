@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { Play, X } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { Button } from '../../components/button.tsx';
-import { useDock } from '../../state/dock.ts';
+import { setTerminalHost } from '../../state/dock.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { causeFault } from '../../state/worker-client.ts';
 import { type ExampleStep, useExample } from './examples.ts';
@@ -18,7 +18,7 @@ export function ExampleBar(): JSX.Element | null {
   const run = async (next: ExampleStep) => {
     setError('');
     if ('command' in next) {
-      useDock.setState({ terminalHost: next.host });
+      setTerminalHost(next.host);
       typeCommand(next.host, next.command);
     } else {
       const result = await causeFault(next.fault);

@@ -18,7 +18,7 @@ import { useAskedPanels } from '../../state/asked-panels.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { isMoving, useCluster } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
-import { useDock } from '../../state/dock.ts';
+import { setTerminalHost, useDock } from '../../state/dock.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { type Followed, followedAt, useFollowed } from '../../state/followed.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
@@ -315,6 +315,6 @@ function publishService(): void {
   const { snapshot } = useCluster.getState();
   const host = snapshot && typingHost(snapshot, useDock.getState().terminalHost, PUBLISH_COMMAND);
   if (!host) return;
-  useDock.setState({ terminalHost: host });
+  setTerminalHost(host);
   typeCommand(host, PUBLISH_COMMAND);
 }

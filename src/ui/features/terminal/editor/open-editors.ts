@@ -7,7 +7,7 @@
 import { create } from 'zustand';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from '../../../../protocol/editor.ts';
 import { useClusterOwner } from '../../../state/cluster-owner.ts';
-import { showTab, useDock } from '../../../state/dock.ts';
+import { closeTab, showTab, useDock } from '../../../state/dock.ts';
 import { requestTerminalFocus } from '../../../state/terminal-sessions.ts';
 import { protectWork } from '../../../state/unsaved-work.ts';
 import { call, onMessage, send } from '../../../state/worker-client.ts';
@@ -78,7 +78,7 @@ export function discardRescued(text: RescuedText): void {
 }
 
 function leaveEditorTab(): void {
-  if (useDock.getState().tab === 'editor') useDock.setState({ tab: 'terminal' });
+  if (useDock.getState().tab === 'editor') closeTab();
 }
 
 function forget(editor: number): void {

@@ -6,7 +6,7 @@ import { quoteForTrace } from '../../../../lib/text/quoting.ts';
 import type { EditorDocument } from '../../../../protocol/editor.ts';
 import type { FilePlace } from '../../../../protocol/failure-test.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { showTab, showTerminal, useDock } from '../../../state/dock.ts';
+import { setTerminalHost, showTab, showTerminal } from '../../../state/dock.ts';
 import { requestTerminalFocus, typeCommand } from '../../../state/terminal-sessions.ts';
 import { closeEditor, useEditors } from './open-editors.ts';
 
@@ -45,7 +45,7 @@ export function showLine(place: FilePlace): void {
   if (open && (isOpen || modified.has(open.id))) {
     // The request goes to the pane that is on screen.
     flushSync(() => {
-      useDock.setState({ terminalHost: host });
+      setTerminalHost(host);
       showTab('editor');
     });
     return useLineRequest.setState(

@@ -1,4 +1,4 @@
-/** A line above the view that lists the partitions, or else the degraded links, and can restore them. */
+/** A bar over the view that lists the partitions, or else the degraded links, and can restore them. */
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
@@ -9,6 +9,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { useTools } from '../../../state/tools.ts';
 import { cutsOf } from './cuts.ts';
 import { Tag } from './node-tags.tsx';
+import { floatingPanel } from './panel-classes.ts';
 import { namesText } from './partitions.ts';
 
 /** Further entries are only counted. */
@@ -48,7 +49,7 @@ export default function CutStrip(): JSX.Element {
   return (
     <section
       aria-label={t`Network faults`}
-      className="flex flex-none flex-wrap items-center gap-x-5 gap-y-1 px-5 pb-1 text-small phone:px-[14px]"
+      className={`${floatingPanel} right-3 bottom-1 flex max-w-[calc(100%-24px)] flex-wrap items-center gap-x-5 gap-y-1 py-1 pr-1 pl-2`}
     >
       {entries.slice(0, MAX_ENTRIES).map(({ tag, names, text, isGrave }) => (
         <span key={tag} className="flex min-h-6 items-center gap-2">

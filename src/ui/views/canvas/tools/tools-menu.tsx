@@ -1,17 +1,15 @@
-/** The menu of the expert tools: network faults, multiple selection, the map's zoom and the invariants. */
+/** The menu in the Overview's corner: multiple selection, the map's zoom, drawings and the invariants. */
 
 import { t } from '@lingui/core/macro';
-import { Cable, Lasso, Maximize, Scissors, ShieldAlert, ShieldCheck, Wrench, ZoomIn, ZoomOut } from 'lucide-react';
+import { Lasso, Maximize, ShieldAlert, ShieldCheck, SlidersHorizontal, ZoomIn, ZoomOut } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
 import type { Drawing } from '../../../../course/format/page-parts.ts';
 import type { CheckView } from '../../../../protocol/snapshot.ts';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { Menu, type MenuItem, type MenuSection } from '../../../components/menu.tsx';
 import { AnchoredPopover } from '../../../components/popover.tsx';
-import { hasCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { toggleDrawing, useDrawings } from '../../../state/drawings.ts';
-import { splitRef } from '../../../state/rows.ts';
 import { toggleTool, useTools } from '../../../state/tools.ts';
 import { labelKeys } from '../zones.ts';
 
@@ -20,7 +18,8 @@ const InvariantList = lazyWithRetry(() => import('./invariant-list.tsx'));
 const countOf = (checks: readonly CheckView[] = [], state: CheckView['state']): number =>
   checks.filter((check) => check.state === state).length;
 
-export default function ToolsMenu({ iconOnly = false }: { iconOnly?: boolean }): JSX.Element {
+export default function ToolsMenu(): JSX.Element | null {
+  const isOverview = useCluster(({ view }) => view === 'cluster');
   const button = useRef<HTMLButtonElement>(null);
   const [showsInvariants, setShowsInvariants] = useState(false);
   const broken = useCluster(({ snapshot }) => countOf(snapshot?.checks, 'broken'));
@@ -34,20 +33,23 @@ export default function ToolsMenu({ iconOnly = false }: { iconOnly?: boolean }):
   useEffect(() => {
     if (bugs > 0) setShowsInvariants(true);
   }, [bugs]);
-  const icon = broken > 0 ? ShieldAlert : Wrench;
+  // The other views have controls of their own in that corner.
+  if (!isOverview && broken === 0) return null;
   return (
     <>
       <Menu
         ref={button}
-        variant="quiet"
+        variant={broken > 0 ? 'danger' : 'quiet'}
+        icon={broken > 0 ? ShieldAlert : SlidersHorizontal}
+        aria-label={t`Tools`}
+        data-control="tools"
         placement="bottom end"
-        className={broken > 0 ? 'text-danger!' : ''}
+        className="absolute top-0 right-4 z-10 phone:-top-12 phone:right-auto phone:left-2"
         sections={() => [
           ...toolSections(),
           drawingSection(),
           { items: invariantItems(() => setShowsInvariants(true)) },
         ]}
-        {...(iconOnly ? { icon, 'aria-label': t`Tools` } : { children: t`Tools`, ...(broken > 0 && { icon }) })}
       />
       {showsInvariants && button.current && (
         <AnchoredPopover
@@ -79,7 +81,7 @@ function toolSections(): MenuSection[] {
       { label: t`Zoom out`, icon: ZoomOut, shortcut: '-', onAction: () => move.zoomBy(0.5) },
       { label: t`Show all`, icon: Maximize, shortcut: '0', onAction: move.showAll },
     );
-  return [{ items: hasCapability('faults') ? networkItems() : [] }, { items: [select, ...zoom] }];
+  return [{ items: [select, ...zoom] }];
 }
 
 function drawingSection(): MenuSection {
@@ -102,27 +104,6 @@ function drawingSection(): MenuSection {
       ...(hasCards && snapshot.cluster ? [item(t`Show certificates`, 'certificate')] : []),
     ],
   };
-}
-
-function networkItems(): MenuItem[] {
-  const { snapshot, selection } = useCluster.getState();
-  const from = selection?.startsWith('machine:') ? splitRef(selection).id : snapshot?.machines[0]?.name;
-  if ((snapshot?.machines.length ?? 0) < 2) return [];
-  return [
-    {
-      label: t`Partition the network`,
-      description: t`Draw a line between nodes`,
-      icon: Scissors,
-      shortcut: 'X',
-      onAction: () => toggleTool('scissors'),
-    },
-    {
-      label: t`Link quality…`,
-      description: t`Delay, jitter and packet loss`,
-      icon: Cable,
-      onAction: () => from && useTools.setState({ link: { from, to: null } }),
-    },
-  ];
 }
 
 function invariantItems(onAction: () => void): MenuItem[] {

@@ -6,7 +6,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { shownLayout, useDock } from '../../../state/dock.ts';
+import { isDockRaised, useDock } from '../../../state/dock.ts';
 import { closeDrawing, openDrawing, useDrawings } from '../../../state/drawings.ts';
 import { useGuide } from '../../../state/guide.ts';
 import { callsOf } from '../../canvas/backends/calls.ts';
@@ -27,7 +27,9 @@ const useDismissal = create(() => ({ sessionNumber: -1, flow: 0 }));
 
 export function useWantedList(): { list: ListId | null; isAsked: boolean } {
   const subject = useDrawings(({ backends, gossip }) => backends || (gossip ?? backends));
-  const isTyping = useDock((state) => state.hasOutput || shownLayout(state) === 'work');
+  const isTyping = useDock(
+    (state) => state.outputRows !== null || state.step?.holdsRows === true || isDockRaised(state),
+  );
   const dismissal = useDismissal();
   const stepBeganAt = useGuide((state) => state.stepBeganAt ?? 0);
   const list = useCluster(

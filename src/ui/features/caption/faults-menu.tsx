@@ -1,0 +1,76 @@
+/** The faults that the caption offers: the leader's death, and those of the network. A node's own are on its card. */
+
+import { t } from '@lingui/core/macro';
+import { Cable, Power, Scissors, Zap } from 'lucide-react';
+import type { JSX } from 'react';
+import { killLeader } from '../../actions/quick-actions.ts';
+import { Button } from '../../components/button.tsx';
+import { Menu, type MenuItem } from '../../components/menu.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { splitRef } from '../../state/rows.ts';
+import { toggleTool, useTools } from '../../state/tools.ts';
+
+export function KillLeaderButton({ isPrimary }: { isPrimary: boolean }): JSX.Element | null {
+  const hasSwarm = useCluster(({ snapshot }) => snapshot?.machines.some(({ role }) => role === 'manager') ?? false);
+  const leader = useCluster(({ snapshot }) => snapshot?.quorum?.leader ?? null);
+  if (!hasSwarm) return null;
+  return (
+    <Button
+      variant={isPrimary && leader ? 'primary' : 'default'}
+      size="large"
+      icon={Power}
+      data-control="faults"
+      aria-disabled={!leader}
+      tooltip={leader ? <span translate="no">docker-machine kill {leader}</span> : t`There is no leader to kill.`}
+      onClick={() => leader && killLeader()}
+    >
+      {t`Kill the leader`}
+    </Button>
+  );
+}
+
+/** It has Kill the leader too, for the moments in which that button gives way to another. */
+export function FaultsMenu(): JSX.Element | null {
+  const hasLinks = useCluster(({ snapshot }) => (snapshot?.machines.length ?? 0) > 1);
+  if (!hasLinks) return null;
+  return (
+    <Menu
+      variant="quiet"
+      icon={Zap}
+      data-control="tools"
+      aria-label={t`Faults`}
+      placement="bottom end"
+      sections={() => [{ items: leaderItems() }, { items: networkItems() }]}
+    >
+      <span className="desktop:@max-[900px]:hidden">{t`Faults`}</span>
+    </Menu>
+  );
+}
+
+function leaderItems(): MenuItem[] {
+  const leader = useCluster.getState().snapshot?.quorum?.leader;
+  if (!leader || useHiddenParts.getState().hidden.includes('faults')) return [];
+  const description = <span translate="no">docker-machine kill {leader}</span>;
+  return [{ label: t`Kill the leader`, description, icon: Power, onAction: killLeader }];
+}
+
+function networkItems(): MenuItem[] {
+  const { snapshot, selection } = useCluster.getState();
+  const from = selection?.startsWith('machine:') ? splitRef(selection).id : snapshot?.machines[0]?.name;
+  return [
+    {
+      label: t`Partition the network`,
+      description: t`Draw a line between nodes`,
+      icon: Scissors,
+      shortcut: 'X',
+      onAction: () => toggleTool('scissors'),
+    },
+    {
+      label: t`Link quality…`,
+      description: t`Delay, jitter and packet loss`,
+      icon: Cable,
+      onAction: () => from && useTools.setState({ link: { from, to: null } }),
+    },
+  ];
+}
