@@ -219,7 +219,7 @@ test('a long stack name fits the caption beside the report, and a huge reservati
   await swarm.run('node1', `echo '${stack}' | docker stack deploy -d -c - ${name}`);
   await swarm.advance(30);
   await swarm.view('Application').click();
-  await swarm.chooseLayout('Work');
+  await swarm.enlargeTerminal();
   const panel = await startTest(swarm);
   await expect(panel).toContainText(`${name} found 1 error`);
   await expect(swarm.caption).toContainText(`${name}_api.1 stays Pending`);

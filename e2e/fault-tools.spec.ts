@@ -13,7 +13,7 @@ async function drag(page: Page, path: readonly Spot[], release = true): Promise<
 const hint = (page: Page) => page.getByRole('status', { name: 'Tool hint' });
 
 async function chooseTool(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: 'Tools' }).click();
+  await page.getByRole('button', { name: /^(Partition|Link)/.test(name) ? 'Faults' : 'Tools', exact: true }).click();
   await page.getByRole('menuitem', { name }).click();
   await expect(page.getByRole('menu')).toBeHidden();
 }

@@ -46,3 +46,52 @@ test("the shop holds still during the manual's update @long", async ({ swarm }) 
   );
   await expectStill(swarm, 100);
 });
+
+for (const [width, height, tag] of [
+  [1366, 650, ''],
+  [1920, 950, ' @long'],
+  [1024, 768, ' @long'],
+] as const)
+  test(`at ${width}x${height}, nothing that opens moves a node${tag}`, async ({ swarm, page }) => {
+    const boxes = () =>
+      swarm.stage.locator('[data-node]').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+    const expectUnmoved = async (what: string): Promise<void> => {
+      await swarm.painted();
+      expect(await boxes(), what).toEqual(before);
+    };
+    await page.setViewportSize({ width, height });
+    await swarm.open();
+    const terminal = swarm.terminal('node1');
+    await terminal.waitForPrompt();
+    const before = await boxes();
+    expect(before).toHaveLength(5);
+
+    await terminal.enter('docker service ps web');
+    await expect(swarm.dock).toHaveAttribute('data-dock', 'raised');
+    await expectUnmoved('a table');
+    await page.keyboard.press('Escape');
+    for (const name of ['node5', 'node1']) {
+      await swarm.clickOn(`machine:${name}`);
+      await expect(swarm.selected).toHaveText(name);
+      await expectUnmoved('a selection');
+      const panel = (await swarm.inspector.boundingBox())!;
+      const card = (await swarm.stage.getByRole('group', { name }).boundingBox())!;
+      expect(panel.x + panel.width <= card.x || card.x + card.width <= panel.x, `beside ${name}`).toBe(true);
+      await page.keyboard.press('Escape');
+    }
+    await swarm.openHistory();
+    await expectUnmoved('History');
+    await page.keyboard.press('Escape');
+    await swarm.more('Problem list');
+    await expect(page.getByText('No problems were found.')).toBeVisible();
+    await expectUnmoved('the problems');
+    await page.getByRole('button', { name: 'Close the problem list' }).click();
+    await swarm.openBrowser();
+    await expectUnmoved('the Browser');
+    await swarm.hostButton.click();
+    await terminal.enter('curl -s -o /dev/null node2');
+    await swarm.advance(1);
+    await page.getByRole('button', { name: 'Follow this request' }).click();
+    await expect(page.getByRole('main').getByRole('button', { name: 'Back to now' })).toBeVisible();
+    await expectUnmoved('a followed request');
+  });

@@ -1,4 +1,4 @@
-/** Both layouts at every supported window size, with a small, a medium and a real cluster. */
+/** A low and a tall terminal at every supported window size, with a small, a medium and a real cluster. */
 import { expect } from '@playwright/test';
 import { expectCleanLayout, phoneSize } from './support/layout-checks.ts';
 import { deployRealStacks } from './support/real-stacks.ts';
@@ -21,22 +21,24 @@ const clusters = {
   },
 };
 
-async function choose(swarm: SwarmPage, layout: 'Watch' | 'Work'): Promise<void> {
-  if (swarm.page.viewportSize()!.width > 720) return swarm.chooseLayout(layout);
-  if (layout === 'Work') await swarm.page.getByRole('button', { name: 'Show the terminal' }).click();
+/** A phone opens its terminal, and a wider window takes rows from the stage. */
+async function enlargeTerminal(swarm: SwarmPage): Promise<void> {
+  if (swarm.page.viewportSize()!.width > 720) await swarm.enlargeTerminal();
+  else await swarm.page.getByRole('button', { name: 'Show the terminal' }).click();
 }
 
 for (const [name, open] of Object.entries(clusters)) {
-  test(`${name} is laid out cleanly in both layouts at every size @long`, async ({ swarm }) => {
+  test(`${name} is laid out cleanly above a low and a tall terminal at every size @long`, async ({ swarm }) => {
     const { page } = swarm;
     test.slow();
     await open(swarm);
     for (const size of sizes) {
       await page.setViewportSize(size);
-      await expect(page.locator('main[data-layout]')).toHaveCount(size === phoneSize ? 0 : 1);
-      for (const layout of ['Watch', 'Work'] as const) {
-        await choose(swarm, layout);
-        const situation = `${layout} at ${size.width}x${size.height}`;
+      await expect(swarm.dock).toHaveCount(size === phoneSize ? 0 : 1);
+      if (size !== phoneSize) await page.getByRole('separator', { name: 'Height of the terminal' }).dblclick();
+      for (const terminal of ['low', 'tall'] as const) {
+        if (terminal === 'tall') await enlargeTerminal(swarm);
+        const situation = `a ${terminal} terminal at ${size.width}x${size.height}`;
         await expect(swarm.stage, situation).toBeInViewport({ ratio: 1 });
         for (const bar of [page.getByRole('banner'), swarm.timeBar, page.locator('#terminal-tabs')])
           await expectCleanLayout(bar, situation, { ignore: '.truncate' });

@@ -71,20 +71,6 @@ test.describe('on a school laptop', () => {
     await expect.poll(() => swarm.stage.boundingBox()).toEqual(whole);
   });
 
-  test('no close button is where "Kill the leader" appears after the click @long', async ({ swarm }) => {
-    await swarm.open();
-    const kill = (await button(swarm, 'Kill the leader').boundingBox())!;
-    for (const [name, open] of [
-      ['Close the inspector', () => swarm.clickOn('machine:node2')],
-      ['Close the history', () => swarm.openHistory()],
-    ] as const) {
-      await open();
-      const close = (await button(swarm, name).boundingBox())!;
-      expect(close.x + close.width, name).toBeLessThan(kill.x);
-      await button(swarm, name).click();
-    }
-  });
-
   test('a lesson has a full-height column beside the picture @long', async ({ swarm }) => {
     await swarm.open('./?lesson=leader-dies');
     const lesson = swarm.page.getByRole('region', { name: 'Lesson', exact: true });

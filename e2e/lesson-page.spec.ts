@@ -21,19 +21,14 @@ async function openStep(swarm: SwarmPage, step: string, view = 'overview'): Prom
 const block = (kind: string, text: string): string => `\`\`\`${kind}\n${text}\n\`\`\`\n\n`;
 const WATCH = `${block('step', 'panels: []')}Look at the tasks.\n\n`;
 
-test('long output switches a step from Watch to Work, and short output does not @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await page.addInitScript(() => localStorage.setItem('swarmscope.layout', 'work'));
+test('a step without the terminal folds it, and a listing opens it all the same @long', async ({ swarm }) => {
   await openStep(swarm, WATCH);
-  await expect(page.getByRole('main')).toHaveAttribute('data-layout', 'watch');
-  await page.keyboard.type('docker service ps web\n');
-  await expect(page.getByRole('main')).toHaveAttribute('data-layout', 'work');
+  await expect(swarm.dock).toHaveAttribute('data-dock', 'folded');
+  const stage = await swarm.stage.boundingBox();
+  await swarm.page.keyboard.type('docker service ps web\n');
+  await expect(swarm.dock).toHaveAttribute('data-dock', 'raised');
   await swarm.terminal('node1').expectText(/^ID +NAME[\s\S]*web\.6/m);
-  await swarm.chooseLayout('Work');
-  await page.getByRole('button', { name: 'More room for the picture' }).click();
-  await swarm.terminal('node1').enter('pwd');
-  await swarm.terminal('node1').expectText('/home/docker');
-  await expect(page.getByRole('main')).toHaveAttribute('data-layout', 'watch');
+  expect(await swarm.stage.boundingBox()).toEqual(stage);
 });
 
 test('the terminal grows for a command that ran before it had loaded @long', async ({ swarm }) => {
@@ -83,7 +78,7 @@ test('the caption and the Raft view fit between a lesson and the inspector @long
   const newest = page.getByRole('region', { name: 'Message sequence chart' }).getByRole('listitem').last();
   await expect.soft(newest).toBeInViewport({ ratio: 0.9 });
 
-  await swarm.chooseLayout('Work');
+  await swarm.enlargeTerminal();
   for (const manager of await managers.all()) await expect.soft(manager).toBeInViewport({ ratio: 0.99 });
   await expect(swarm.caption).toContainText('accepts no changes');
   await expect.poll(() => swarm.caption.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
@@ -91,7 +86,7 @@ test('the caption and the Raft view fit between a lesson and the inspector @long
 
 test('the Scheduler view opens on a Pending service, and shows all its nodes in Work @long', async ({ swarm }) => {
   await swarm.open();
-  await swarm.chooseLayout('Work');
+  await swarm.enlargeTerminal();
   await swarm.run('node1', 'docker service create -d --name zcache --constraint node.labels.storage==ssd redis');
   await swarm.advance(5);
   await swarm.view('Scheduler').click();

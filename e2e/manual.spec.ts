@@ -59,7 +59,7 @@ test('Help, a remedy and a note in the terminal lead to the manual, and Help to 
   await swarm.run('node1', 'docker service create -d --name db postgres');
   await swarm.run('node1', 'docker run -d --name own acme/shop');
   await swarm.advance(60);
-  await page.getByRole('button', { name: '1 problem' }).click();
+  await swarm.more('Problem list');
   await page.getByRole('button', { name: 'How to fix' }).click();
   await expect((await follow(link('Manual'))).locator('tr:target')).toContainText('crash-loop');
 

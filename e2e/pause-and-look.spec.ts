@@ -43,7 +43,7 @@ test('a suggestion in Step by step and a command from the search answer @long', 
   const { page } = swarm;
   await swarm.openRunning();
   const terminal = swarm.terminal('node2');
-  await button(page, 'Step by step').click();
+  await swarm.toggleStepByStep();
   await button(page, 'Kill the leader').click();
   await expect(button(page, 'Play')).toBeVisible();
   const before = await now(swarm);

@@ -33,7 +33,7 @@ test('the count moves nothing, and its list gives symptom, age, cause, command a
     Promise.all([button(page.getByRole('main'), 'Kill the leader').boundingBox(), stage.boundingBox()]);
   const before = await places();
   await createCrashLoop(swarm);
-  await expect(countOf(swarm)).toHaveAccessibleName('1 problem');
+  await expect(countOf(swarm), 'the caption tells the only problem').toHaveCount(0);
   await createUnplaceable(swarm, 'cache');
   await expect(countOf(swarm)).toHaveAccessibleName('2 problems');
   expect(await places()).toEqual(before);
@@ -62,7 +62,7 @@ test('effects stand under their cause, and a command runs on the host that shows
   await swarm.open();
   await swarm.page.evaluate(() => window.swarmscope.fault('port-close', 'node4', 4789, 'udp'));
   await swarm.advance(20);
-  await countOf(swarm).click();
+  await swarm.more('Problem list');
   const group = listOf(swarm).getByRole('listitem').first();
   await expect(group.getByRole('article').first()).toContainText('4789');
   await expect(group.getByRole('list', { name: 'As a result' })).toContainText(/requests to web/i);

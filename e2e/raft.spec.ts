@@ -113,7 +113,7 @@ for (const managers of [6, 7]) {
     await swarm.openHistory();
     const ring = page.getByRole('region', { name: 'Managers' });
     for (const layout of ['Watch', 'Work'] as const) {
-      await swarm.chooseLayout(layout);
+      if (layout === 'Work') await swarm.enlargeTerminal();
       await expectCleanLayout(ring, `the ring in ${layout}`);
     }
     await page.getByRole('button', { name: 'Kill node1', exact: true }).click();
@@ -140,7 +140,7 @@ for (const { name, address, width, height, fontSize } of logScreens) {
     await expect(page.locator('[data-raft-status]')).toContainText('node1 leads');
     if (address.includes('lesson')) {
       await page.getByRole('tab', { name: 'Replicated log' }).click();
-      await swarm.chooseLayout('Work');
+      await swarm.enlargeTerminal();
     }
     const table = page.getByRole('region', { name: 'Replicated log' }).getByRole('table');
     await expect(table).toBeInViewport({ ratio: 0.99 });

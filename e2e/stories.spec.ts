@@ -9,7 +9,7 @@ const currentStep = (page) => page.getByRole('list', { name: 'Steps' }).locator(
 test('step by step, a story waits for Next or PageDown, also from the terminal @long', async ({ swarm }) => {
   const { page, caption } = swarm;
   await swarm.openRunning();
-  await button(page, 'Step by step').click();
+  await swarm.toggleStepByStep();
   await swarm.openTerminal('node1');
   await page.evaluate(() => void window.swarmscope.run('node1', 'docker service scale -d web=7'));
   await expect(currentStep(page)).toContainText('Desired state stored');
@@ -41,7 +41,7 @@ test('a recap is replayed without a branch, explained by Why?, and dismissed @lo
 
   await button(page, 'Why?').click();
   await expect(page.getByRole('list', { name: 'Chain of causes' })).toContainText('137');
-  await button(page, 'Dismiss the recap').click();
+  await swarm.more('Dismiss the recap');
   await expect(caption).toContainText('A swarm of 5 nodes runs the web service.');
 });
 
@@ -50,13 +50,13 @@ test('the caption options offer three levels and the rule with its source @long'
   await swarm.open();
   await swarm.run('node1', 'docker service scale -d web=7');
   await expect(caption).toContainText('web should have 7 replicas.');
-  await button(page, 'Caption options').click();
+  await swarm.more('Caption options');
   const options = page.getByRole('dialog', { name: 'Caption options' });
   await expect(options).toContainText('Source');
   await options.getByRole('radio', { name: /Engineer/ }).check();
   await page.keyboard.press('Escape');
   await expect(caption).toContainText(/\[service\.updated .*#\d+\]/);
-  await button(page, 'Caption options').click();
+  await swarm.more('Caption options');
   await options.getByRole('radio', { name: /Beginner/ }).check();
   await page.keyboard.press('Escape');
   await expect(caption).toContainText('The desired state is stored');
@@ -102,6 +102,6 @@ test("a phone shows all of the caption's buttons @long", async ({ swarm, page })
   await swarm.open('./?start=blog');
   await button(page, 'Kill node2').click();
   await swarm.advance(50);
-  for (const name of ['Follow a failed request', 'Replay', 'Kill the leader'])
+  for (const name of ['Follow a failed request', 'Faults'])
     await expect(button(page, name)).toBeInViewport({ ratio: 1 });
 });

@@ -181,9 +181,9 @@ test('a terminal takes the width of its panel @long', async ({ swarm }) => {
   await line.focus();
   for (let press = 0; press < 5; press++) await page.keyboard.press('ArrowUp');
   await expect.poll(rows).toBeGreaterThan(before);
-  await page.getByRole('button', { name: 'Hide the terminal' }).click();
+  for (let press = 0; press < 30; press++) await page.keyboard.press('ArrowDown');
   await expect(terminal.box).toBeHidden();
-  await page.getByRole('button', { name: 'Show the terminal' }).click();
+  await swarm.raiseTerminal();
   await terminal.expectLastLine(`${terminal.prompt} ${long}`);
 });
 

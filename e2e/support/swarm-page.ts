@@ -204,9 +204,9 @@ export class SwarmPage extends CanvasPage {
     return this.page.getByRole('button', { name: /^Terminal host: / });
   }
 
-  /** Chooses a host in the terminal's menu, which focuses its terminal. The layout becomes Work, so that output has room. */
+  /** Chooses a host in the terminal's menu, which focuses its terminal. It is raised, so that output has room. */
   async openTerminal(host: string): Promise<TerminalPane> {
-    await this.chooseLayout('Work');
+    await this.raiseTerminal();
     if ((await this.hostButton.getAttribute('aria-haspopup')) === null) await this.hostButton.click();
     await this.hostButton.click();
     await this.page.getByRole('menuitemradio', { name: host, exact: true }).click();
@@ -216,12 +216,29 @@ export class SwarmPage extends CanvasPage {
     return terminal;
   }
 
-  /** Presses the layout's button, unless the page has that layout already or has only one. */
-  async chooseLayout(layout: 'Watch' | 'Work'): Promise<void> {
-    const button = this.page.getByRole('button', {
-      name: `More room for the ${layout === 'Work' ? 'terminal' : 'picture'}`,
-    });
-    if (await button.isVisible()) await button.click();
+  /** The terminal with the time bar. `data-dock` says whether it is low, raised or folded. */
+  get dock(): Locator {
+    return this.page.locator('[data-dock]');
+  }
+
+  /** Raises the terminal over the stage, unless it is raised already or the layout cannot do that. */
+  async raiseTerminal(): Promise<void> {
+    for (const name of ['Show the terminal', 'More room for the terminal']) {
+      const button = this.dock.getByRole('button', { name });
+      if (await button.isVisible()) await button.click();
+    }
+  }
+
+  /** Takes rows from the stage by moving the divider up. */
+  async enlargeTerminal(presses = 10): Promise<void> {
+    const divider = this.page.getByRole('separator', { name: 'Height of the terminal' });
+    for (let press = 0; press < presses; press++) await divider.press('ArrowUp');
+  }
+
+  /** Switches Step by step on or off in the speed menu. */
+  async toggleStepByStep(): Promise<void> {
+    await this.speedButton.click();
+    await this.page.getByRole('menuitemcheckbox', { name: 'Step by step' }).click();
   }
 
   get browserButton(): Locator {

@@ -59,6 +59,7 @@ export const CONTROL_LABELS: Readonly<Partial<Record<PagePart, Readonly<Record<s
   views: { Overview: 'Übersicht', Application: 'Anwendung', Raft: 'Raft', Network: 'Netzwerk', Scheduler: 'Scheduler' },
   tools: {
     Tools: 'Werkzeuge',
+    Faults: 'Störungen',
     Invariants: 'Invarianten',
     'Select several': 'Mehrere auswählen',
     'Zoom in': 'Vergrößern',

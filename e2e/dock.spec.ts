@@ -1,4 +1,4 @@
-/** Watch and Work: the layout follows the user's last action, the terminal has room, and typing always reaches it. */
+/** The dock rises over the stage for a listing and sinks for a story, and typing always reaches the terminal. */
 import { expect } from '@playwright/test';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
@@ -6,11 +6,8 @@ test.use({ viewport: { width: 1366, height: 650 } });
 
 const button = ({ page }: SwarmPage, name: string) => page.getByRole('button', { name, exact: true });
 const rows = (swarm: SwarmPage, host = 'node1') => swarm.terminal(host).box.locator('.xterm-rows > div').count();
-const layout = ({ page }: SwarmPage) => page.getByRole('main');
-const places = (swarm: SwarmPage) =>
-  Promise.all(['Kill the leader', 'Kill node5', 'History', 'Browser'].map((name) => button(swarm, name).boundingBox()));
-
-const pictureHeight = async ({ stage }: SwarmPage) => (await stage.boundingBox())!.height;
+const expectDock = ({ dock }: SwarmPage, state: string, message?: string) =>
+  expect(dock, message).toHaveAttribute('data-dock', state);
 
 async function listTasks(swarm: SwarmPage): Promise<void> {
   await swarm.terminal('node1').enter('docker service ps web | head -7');
@@ -18,42 +15,43 @@ async function listTasks(swarm: SwarmPage): Promise<void> {
   await swarm.terminal('node1').expectText(/head -7\nID +NAME.*(\n.*web.*){6}\n.*\$$/);
 }
 
-test('the terminal takes the rows of its output, and gives them back to a story', async ({ swarm }) => {
+test('a listing raises the terminal, and a story, Escape or a click on the picture lowers it', async ({ swarm }) => {
   const terminal = swarm.terminal('node1');
   await swarm.open();
   await terminal.waitForPrompt();
-  const inWatch = await places(swarm);
-  const full = await pictureHeight(swarm);
+  const stage = await swarm.stage.boundingBox();
   await terminal.enter('pwd');
   await terminal.expectText('/home/docker');
-  expect(await places(swarm), 'output that fits moves nothing').toEqual(inWatch);
+  await expectDock(swarm, 'low');
 
   await listTasks(swarm);
-  expect(await rows(swarm)).toBe(9);
+  expect(await rows(swarm)).toBeGreaterThanOrEqual(13);
+  expect(await swarm.stage.boundingBox()).toEqual(stage);
   await terminal.enter('docker service scale web=9');
   await swarm.advance(0.5);
-  await expect.poll(() => pictureHeight(swarm)).toBe(full);
+  await expectDock(swarm, 'low');
   await swarm.advance(30);
   await terminal.expectText('converged');
-  expect(await pictureHeight(swarm), 'the progress display takes no rows').toBe(full);
+  await expectDock(swarm, 'low', 'the progress display does not raise it');
 
   await listTasks(swarm);
-  await button(swarm, 'Kill web.3').click();
-  await swarm.advance(0.5);
-  await expect.poll(() => pictureHeight(swarm)).toBe(full);
+  await swarm.page.keyboard.press('Escape');
+  await expectDock(swarm, 'low');
+  await listTasks(swarm);
+  await swarm.stage.click({ position: { x: 1100, y: 10 } });
+  await expectDock(swarm, 'low');
 });
 
 test("Compose's progress display gets its rows beforehand @long", async ({ swarm }) => {
   await swarm.open();
   await swarm.run('node1', 'echo "services: { a: &a { image: nginx:1.26 }, b: *a, c: *a, d: *a }" > compose.yaml');
   await swarm.terminal('node1').enter('docker compose up -d');
-  await expect.poll(() => rows(swarm)).toBeGreaterThanOrEqual(14);
+  await expect.poll(() => rows(swarm)).toBeGreaterThanOrEqual(13);
   await swarm.advance(30);
   await swarm.terminal('node1').expectText(/(Container .* Started.*\n.*){4}/);
 });
 
-test('every kind of story takes the room of a chosen Work @long', async ({ swarm }) => {
-  await swarm.page.addInitScript(() => localStorage.setItem('swarmscope.layout', 'work'));
+test('every kind of story lowers the terminal @long', async ({ swarm }) => {
   await swarm.open();
   for (const command of [
     'docker service scale -d web=7',
@@ -65,12 +63,11 @@ test('every kind of story takes the room of a chosen Work @long', async ({ swarm
     'docker-machine start node5',
     'docker-machine kill node1',
   ]) {
-    await expect(layout(swarm)).toHaveAttribute('data-layout', 'work');
+    await swarm.raiseTerminal();
     await swarm.terminal('node1').enter(command);
     for (const seconds of [0.1, 0.4, 1]) await swarm.advance(seconds);
-    await expect.soft(layout(swarm), command).toHaveAttribute('data-layout', 'watch');
+    await expectDock(swarm, 'low', command);
     if (command.includes('start')) await swarm.advance(60);
-    await swarm.chooseLayout('Work');
   }
 });
 
@@ -79,13 +76,12 @@ test("the engine's own stories and scrubbing move nothing @long", async ({ swarm
   await swarm.terminal('node1').enter('docker service create -d --name brief alpine sleep 20');
   await swarm.advance(15);
   await listTasks(swarm);
-  const height = await pictureHeight(swarm);
   await swarm.advanceUntil('the task exits', ({ story }) => story?.steps.includes('task-fails') ?? false);
-  expect(await pictureHeight(swarm)).toBe(height);
+  await expectDock(swarm, 'raised');
   for (const key of ['Home', 'ArrowRight', 'End']) {
     await swarm.timeBar.getByRole('slider', { name: 'Playhead' }).press(key);
     await swarm.painted();
-    expect(await pictureHeight(swarm)).toBe(height);
+    await expectDock(swarm, 'raised');
   }
 });
 
@@ -106,13 +102,13 @@ test('a second click follows its control, and never presses another one @long', 
   };
   await clickTwice('History');
   await expect(button(swarm, 'History')).toHaveAttribute('aria-expanded', 'false');
-  await swarm.chooseLayout('Work');
+  await swarm.raiseTerminal();
   await clickTwice('More room for the picture');
   await expect(button(swarm, 'More room for the terminal')).toBeFocused();
   await expect(swarm.inspector).toBeHidden();
 });
 
-test('the layout and the place of the divider are remembered @long', async ({ swarm }) => {
+test('the place of the divider is remembered @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const divider = page.getByRole('separator', { name: 'Height of the terminal' });
@@ -120,10 +116,8 @@ test('the layout and the place of the divider are remembered @long', async ({ sw
   await page.mouse.down();
   await page.mouse.move(600, 400);
   await page.mouse.up();
-  await expect(layout(swarm)).toHaveAttribute('data-layout', 'work');
   const height = await divider.getAttribute('aria-valuenow');
   await swarm.open();
-  await expect(layout(swarm)).toHaveAttribute('data-layout', 'work');
   await expect(divider).toHaveAttribute('aria-valuenow', height!);
   await button(swarm, 'Kill node5').click();
   await swarm.advance(1);
@@ -201,25 +195,19 @@ test('when the focused control disappears, a harmless neighbour gets the focus @
   await swarm.open();
   await button(swarm, 'Kill node4').click();
   await swarm.advance(60);
-  await button(swarm, 'Dismiss the recap').press('Enter');
+  await swarm.page.evaluate(() => window.swarmscope.fault('power-on', 'node4'));
+  await swarm.advance(0.5);
+  await button(swarm, 'Step by step').focus();
+  await swarm.advance(60);
   const focused = swarm.page.getByRole('main').locator(':focus');
   await expect(focused).toHaveCount(1);
   await expect(focused).not.toHaveAccessibleName(/^Kill/);
 });
 
-test('the Browser and the History leave the picture its height @long', async ({ swarm }) => {
-  await swarm.page.setViewportSize({ width: 1920, height: 950 });
-  await swarm.open();
-  await swarm.openBrowser();
-  await swarm.openHistory();
-  await expect(swarm.stage).toBeInViewport({ ratio: 1 });
-  expect((await swarm.stage.boundingBox())!.height).toBeGreaterThanOrEqual(330);
-});
-
-test('at 150 % zoom, Work has five rows below a picture of full height @long', async ({ swarm }) => {
+test('at 150 % zoom, the raised terminal has ten rows @long', async ({ swarm }) => {
   await swarm.page.setViewportSize({ width: 911, height: 433 });
   await swarm.open();
   await swarm.openTerminal('node1');
-  await expect.poll(() => rows(swarm)).toBeGreaterThanOrEqual(5);
+  await expect.poll(() => rows(swarm)).toBeGreaterThanOrEqual(10);
   expect((await swarm.stage.boundingBox())!.height).toBeGreaterThanOrEqual(190);
 });
