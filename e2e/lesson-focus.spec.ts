@@ -90,11 +90,11 @@ test('the tab that a step opens closes with the lesson @long', async ({ swarm, p
 
 test('a learner who has chosen Step by step keeps its controls in a lesson @long', async ({ swarm, page }) => {
   await swarm.openRunning();
-  const toggle = page.getByRole('button', { name: 'Step by step' });
-  await toggle.click();
+  await swarm.toggleStepByStep();
   await page.getByRole('button', { name: /intro/ }).first().click();
   await expect(new LessonColumn(swarm).step).toBeVisible();
-  await expect(toggle).toBeVisible();
+  await swarm.speedButton.click();
+  await expect(page.getByRole('menuitemcheckbox', { name: 'Step by step' })).toBeChecked();
 });
 
 test('the editor of a YAML file keeps the snippets of earlier steps beside it @long', async ({ swarm, page }) => {

@@ -161,7 +161,7 @@ test('with Step by step, the arrow keys move through the captions of a step @lon
   await swarm.openRunning('./?scene=worker-dies');
   await presenter.expectAt(1);
   await presenter.toggleControls();
-  await page.getByRole('button', { name: 'Step by step' }).click();
+  await swarm.toggleStepByStep();
   for (const index of [1, 2, 3]) {
     await page.keyboard.press('PageDown');
     await presenter.expectAt(index + 1);
