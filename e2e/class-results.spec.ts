@@ -158,7 +158,7 @@ test('the teacher’s own copy is found, and grading pauses time and can be canc
   await dropPaths(page, RESULTS);
   await expect(results.dialog.getByRole('heading', { name: 'My own copy' })).toBeVisible();
   await expect(results.names).toHaveText(['Student 01']);
-  await expect(results.dialog.getByRole('progressbar')).toHaveAttribute('value', '1');
+  await expect(results.dialog.getByRole('progressbar')).toHaveAttribute('aria-valuenow', '1');
   await expect(results.button('Download CSV')).toBeDisabled();
   expect(await isPlaying(page)).toBe(false);
 

@@ -110,7 +110,7 @@ test("a cancelled or failed export returns to its stop, and none discards the sp
   const presenter = await openExport(swarm);
   const dialog = page.getByRole('dialog');
   await button(page, 'Clip').click();
-  await expect(dialog.getByRole('progressbar')).not.toHaveAttribute('value', '0');
+  await expect(dialog.getByRole('progressbar')).not.toHaveAttribute('aria-valuenow', '0');
   await button(page, 'Cancel').click();
   await expect(dialog).toContainText('The export was cancelled.');
   await presenter.expectAt(3);

@@ -197,7 +197,7 @@ test("a story's video shows its progress, and Cancel returns to the live end @lo
   await openVideoExport(page);
   const dialog = page.getByRole('dialog', { name: 'Save a video' });
   await dialog.getByRole('button', { name: 'Latest action' }).click();
-  await expect(dialog.getByRole('progressbar')).not.toHaveAttribute('value', '0');
+  await expect(dialog.getByRole('progressbar')).not.toHaveAttribute('aria-valuenow', '0');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await expect(dialog).toContainText('The export was cancelled.');
   expect(await swarm.snapshot()).toMatchObject({ now, eventCount });

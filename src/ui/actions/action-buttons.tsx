@@ -43,7 +43,6 @@ export function ActionButtons({ reference, size, className = 'px-5 pt-3 phone:px
           data-destructive={action.isDebug ? undefined : ''}
           {...(!action.isRepeatable && singlePress)}
           onClick={() => performAction(action, reference)}
-          className="aria-disabled:border-line aria-disabled:text-t3"
         >
           {label}
         </Button>

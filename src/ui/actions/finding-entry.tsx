@@ -7,6 +7,7 @@ import { spanText } from '../../diagnosis/words/span-text.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../../protocol/finding.ts';
 import { Button } from '../components/button.tsx';
+import { CommandBlockButton } from '../components/command-block.tsx';
 import { copyText } from '../components/copy-text.ts';
 import { SEVERITY_ICONS } from '../components/severity-icons.ts';
 import { singlePress } from '../components/single-press.ts';
@@ -117,17 +118,16 @@ function Command({ command, host }: { command: string; host: string | undefined 
   };
   return (
     <>
-      <button
-        type="button"
+      <CommandBlockButton
         data-destructive
         {...singlePress}
         onClick={run}
         translate="no"
-        className="min-h-6 max-w-full rounded-control border border-line2 bg-stage px-2 py-0.5 text-left font-mono text-caption hover:bg-raise phone:min-h-11"
+        className="min-h-6 max-w-full px-2 py-[3px] font-mono"
       >
         {command}
-        {host && <span className="font-sans text-t2"> {t`on ${host}`}</span>}
-      </button>
+        {host && <span className="font-ui text-t2"> {t`on ${host}`}</span>}
+      </CommandBlockButton>
       <span aria-live="polite" className="order-last text-small text-t2">
         {outcome}
       </span>

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Suspense, useEffect, useMemo } from 'react';
 import { listenToKeys } from '../actions/keyboard.ts';
 import { lazyWithRetry } from '../components/lazy.tsx';
+import { card } from '../components/surfaces.ts';
 import { DifferenceMarks } from '../features/comparison/difference-marks.tsx';
 import { differences, marked } from '../features/comparison/differences.ts';
 import { followParentBreakpoints } from '../features/comparison/parent-breakpoints.ts';
@@ -30,7 +31,7 @@ export default function ComparisonFrame() {
       {isInspecting && hasPainted && (
         <aside
           aria-label={t`Inspector`}
-          className="relative flex h-[46%] min-h-0 flex-none flex-col overflow-y-auto border-t border-line bg-card"
+          className={`relative flex h-[46%] min-h-0 flex-none flex-col overflow-y-auto ${card}`}
         >
           <Suspense fallback={null}>
             <Inspector />

@@ -9,6 +9,7 @@ import { Button } from '../components/button.tsx';
 import { Dialog } from '../components/dialog.tsx';
 import { downloadText } from '../components/download.ts';
 import { ScrollRegion } from '../components/scroll-region.tsx';
+import { well } from '../components/surfaces.ts';
 import { timeText } from '../narration/time-text.ts';
 import { type Crash, useCluster } from '../state/cluster-store.ts';
 
@@ -35,7 +36,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
       </dl>
       <ScrollRegion
         name={t`Message`}
-        className="max-h-[40vh] overflow-auto border border-line bg-stage p-3 text-small whitespace-pre-wrap font-mono"
+        className={`${well} max-h-[40vh] overflow-auto p-3 text-small whitespace-pre-wrap font-mono`}
       >
         {crash.message}
       </ScrollRegion>

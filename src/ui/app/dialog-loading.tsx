@@ -1,6 +1,8 @@
 /** Stands in for a dialog whose code is slow to download. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
+import { LoadingBar } from '../components/progress-bar.tsx';
+import { floatingCard } from '../components/surfaces.ts';
 
 /** A shorter wait shows nothing, because the sign would only flash. */
 const QUIET_MS = 500;
@@ -13,11 +15,9 @@ export function DialogLoading(): JSX.Element | null {
   }, []);
   if (!isLate) return null;
   return (
-    <p
-      role="status"
-      className="pointer-events-none fixed inset-0 z-30 m-auto size-fit rounded-card border border-line2 bg-card px-5 py-3 shadow-overlay"
-    >
-      {t`Loading…`}
-    </p>
+    <div className={`${floatingCard} pointer-events-none fixed inset-0 z-30 m-auto h-fit w-56 space-y-2 p-4`}>
+      <p role="status">{t`Loading…`}</p>
+      <LoadingBar />
+    </div>
   );
 }

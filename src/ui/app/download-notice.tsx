@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { CloseButton } from '../components/button.tsx';
 import { ReloadButton, useHasMissingPart } from '../components/lazy.tsx';
+import { floatingCard } from '../components/surfaces.ts';
 import { useOpening } from '../state/opening.ts';
 
 export function DownloadNotice(): JSX.Element | null {
@@ -10,10 +11,7 @@ export function DownloadNotice(): JSX.Element | null {
   const hasMissingPart = useHasMissingPart();
   if (!isWaiting && !hasMissingPart) return null;
   return (
-    <div
-      role="alert"
-      className="pointer-events-auto flex items-start gap-2 rounded-card border border-line2 bg-card p-4 shadow-overlay"
-    >
+    <div role="alert" className={`pointer-events-auto flex items-start gap-2 ${floatingCard} p-4`}>
       <div className="space-y-2">
         {hasMissingPart && <p>{t`A part of the page could not be loaded.`}</p>}
         {isWaiting && (

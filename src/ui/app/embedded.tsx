@@ -6,6 +6,7 @@ import { Suspense, useEffect } from 'react';
 import type { EmbeddedPart } from '../actions/requested-view.ts';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyWithRetry } from '../components/lazy.tsx';
+import { card } from '../components/surfaces.ts';
 import { ProjectedTerminal } from '../features/terminal/projected-terminal.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { HistoryButton, Scrubber } from '../features/timeline/scrubber.tsx';
@@ -42,7 +43,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
     );
   return (
     <div className="flex h-dvh flex-col overflow-hidden bg-stage">
-      <header className={has('lenses') ? 'flex h-10 flex-none justify-center border-b border-line bg-card' : ''}>
+      <header className={has('lenses') ? 'flex h-10 flex-none items-center justify-center' : ''}>
         <h1 className="sr-only">Swarmscope</h1>
         {has('lenses') && <ViewTabs />}
       </header>
@@ -53,7 +54,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
         {(has('inspector') || showsHistory) && (
           <aside
             aria-label={t`Inspector`}
-            className="relative flex w-[min(340px,42vw)] flex-none flex-col border-l border-line bg-card"
+            className={`relative flex w-[min(340px,42vw)] flex-none flex-col ${card} m-1`}
           >
             <Suspense fallback={null}>
               {hasPainted && (
@@ -77,7 +78,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
           <ProjectedTerminal />
         </ErrorBoundary>
       )}
-      <footer className="flex flex-none items-center justify-end border-t border-line bg-card pr-2">
+      <footer className="flex flex-none items-center justify-end pr-2">
         {has('time') && (
           <section aria-label={t`Time`} className="min-w-0 flex-1">
             <ErrorBoundary>

@@ -3,8 +3,10 @@ import type { JSX } from 'react';
 import { retrying } from '../../lib/retry.ts';
 import { setPlaying } from '../actions/time-control.ts';
 import { SheetPanel } from '../features/sheet/sheet-panel.tsx';
+import { useSheet } from '../player/sheet/sheet-store.ts';
 import { openPage } from '../state/asked-page.ts';
 import { changeSettings } from '../state/settings.ts';
+import { ColumnLoading } from './column-loading.tsx';
 
 function browse(url: string): void {
   // Presentation mode has no Browser.
@@ -18,5 +20,6 @@ async function draft(source: string): Promise<void> {
 }
 
 export default function SheetColumn(): JSX.Element {
-  return <SheetPanel onBrowse={browse} onDraft={draft} />;
+  const isOpen = useSheet(({ open }) => open !== null);
+  return isOpen ? <SheetPanel onBrowse={browse} onDraft={draft} /> : <ColumnLoading />;
 }

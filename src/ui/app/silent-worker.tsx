@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { createRoot } from 'react-dom/client';
 import { Button } from '../components/button.tsx';
+import { floatingCard } from '../components/surfaces.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { ownWorker } from '../state/worker-client.ts';
 import { watchSilence } from './silence.ts';
@@ -35,7 +36,7 @@ function SilentWorkerNotice() {
   return (
     <div
       role="alert"
-      className="fixed inset-x-3 top-16 z-50 mx-auto flex max-w-[520px] items-center gap-3 rounded-card border border-line2 bg-card p-4 shadow-overlay"
+      className={`fixed inset-x-3 top-16 z-50 mx-auto flex max-w-[520px] items-center gap-3 ${floatingCard} p-4`}
     >
       <p>{t`The simulator is not answering. It may still be loading or busy. If this message stays, reload the page.`}</p>
       <Button className="shrink-0" onClick={() => location.reload()}>{t`Reload`}</Button>

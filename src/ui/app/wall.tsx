@@ -45,7 +45,7 @@ export function Wall({ children }: { children: ReactNode }): JSX.Element {
       <main className="flex min-h-0 min-w-0 flex-1">
         <ViewArea isWall />
       </main>
-      <footer className="flex flex-none items-center gap-3 border-t border-line bg-card pr-2 pl-5 text-t2">
+      <footer className="flex flex-none items-center gap-3 pr-2 pl-5 text-t2">
         {isStale ? <b className="text-danger">{t`Stale`}</b> : <b className="text-t1">{t`Live`}</b>}
         {!isStale && <Clock />}
         <span className="truncate">{title}</span>

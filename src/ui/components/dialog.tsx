@@ -22,7 +22,7 @@ export function Dialog(props: { title: string; onClose?: () => void; children: R
       onClick={(event) => {
         if (event.target === ref.current) onClose?.();
       }}
-      className={`m-auto max-h-[calc(100dvh-32px)] max-w-[calc(100vw-24px)] ${width} overflow-auto rounded-area bg-card p-0 text-t1 shadow-overlay`}
+      className={`m-auto max-h-[calc(100dvh-32px)] max-w-[calc(100vw-24px)] ${width} overflow-auto rounded-area bg-card p-0 text-t1 shadow-overlay [--overlay-zoom:1]`}
     >
       <div className="p-6 phone:p-4">
         <div className="mb-3 flex items-start justify-between gap-4">

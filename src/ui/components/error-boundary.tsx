@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Component, type JSX, type ReactNode } from 'react';
 import { Button } from './button.tsx';
 import { ReloadButton } from './lazy.tsx';
+import { well } from './surfaces.ts';
 
 export interface Failure {
   error: Error;
@@ -43,7 +44,7 @@ export function PanelFailure({ error, retry }: Failure): JSX.Element {
   return (
     <div
       role="alert"
-      className="flex min-w-0 flex-wrap content-start items-center gap-x-3 bg-card px-4 py-2 text-small text-t1"
+      className="flex min-w-0 flex-wrap content-start items-center gap-x-3 rounded-card bg-card px-4 py-2 text-small text-t1"
     >
       {t`This panel has stopped because of a bug in Swarmscope.`}
       <Button size="small" onClick={retry}>{t`Try again`}</Button>
@@ -64,7 +65,7 @@ export function PageFailure({ error }: Failure): JSX.Element {
       <ReloadButton />
       <pre
         translate="no"
-        className="max-h-[40vh] w-full overflow-auto border border-line bg-stage p-3 font-mono text-small whitespace-pre-wrap"
+        className={`${well} max-h-[40vh] w-full overflow-auto p-3 font-mono text-small whitespace-pre-wrap`}
       >
         {error.stack ?? error.message}
       </pre>

@@ -5,6 +5,7 @@ import { shallow } from 'zustand/shallow';
 import { Alert } from './alert.tsx';
 import { Button } from './button.tsx';
 import { downloadBlob } from './download.ts';
+import { ProgressBar } from './progress-bar.tsx';
 
 interface Progress {
   /** From 0 to 1. */
@@ -62,11 +63,7 @@ export function ExportProgress({ cancel, progress: { share, seconds }, status }:
     <>
       {cancel && (
         <div className="flex items-center gap-3">
-          <progress
-            aria-label={t`Export`}
-            value={share}
-            className="h-1 min-w-0 flex-1 bg-raise [&::-moz-progress-bar]:bg-accent [&::-webkit-progress-bar]:bg-raise [&::-webkit-progress-value]:bg-accent"
-          />
+          <ProgressBar aria-label={t`Export`} value={share} max={1} className="min-w-0 flex-1" />
           {seconds > 0 && <span className="text-small text-t2 tabular-nums">{t`${seconds} s of video`}</span>}
           <Button autoFocus onClick={cancel}>{t`Cancel`}</Button>
         </div>

@@ -1,5 +1,6 @@
 /** Form fields with their labels. */
 import { type JSX, type ReactNode, useId } from 'react';
+import { fieldClass } from './control-classes.ts';
 
 interface CheckboxProps {
   checked: boolean;
@@ -32,7 +33,7 @@ export function NumberField(props: {
   const id = useId();
   return (
     <div>
-      <label htmlFor={id} className="block text-caption text-t2">
+      <label htmlFor={id} className="block text-small text-t2">
         {label}
       </label>
       <input
@@ -43,7 +44,7 @@ export function NumberField(props: {
         max={max}
         value={Number.isNaN(value) ? '' : value}
         onChange={(event) => onChange(event.target.valueAsNumber)}
-        className={`${size} rounded-control border border-line2 bg-stage px-2 font-mono text-t1 phone:h-11`}
+        className={`${fieldClass} ${size} font-mono phone:h-11`}
       />
     </div>
   );

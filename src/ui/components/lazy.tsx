@@ -6,6 +6,8 @@ import { t } from '@lingui/core/macro';
 import { type ComponentType, lazy, useEffect, useRef, useState } from 'react';
 import { create } from 'zustand';
 import { retrying } from '../../lib/retry.ts';
+import { choice } from './control-classes.ts';
+import { dangerNote } from './surfaces.ts';
 
 /**
  * Counts the parts that have arrived, so that the page renders each at once. React's own retry has the lowest priority,
@@ -81,7 +83,7 @@ function LoadFailure() {
   return (
     <div ref={place} data-load-failure hidden={!isInDialog}>
       {isInDialog && (
-        <div role="alert" className="flex flex-wrap items-center gap-3 border border-line2 bg-card p-3 text-small">
+        <div role="alert" className={`${dangerNote} flex flex-wrap items-center gap-3 text-small`}>
           {t`A part of the page could not be loaded.`}
           <ReloadButton />
         </div>
@@ -90,14 +92,10 @@ function LoadFailure() {
   );
 }
 
-/** The session is saved automatically, so it continues after the reload. */
+/** The session is saved automatically, so it continues after the reload. `Button` cannot be used, as it imports this file. */
 export function ReloadButton() {
   return (
-    <button
-      type="button"
-      onClick={() => location.reload()}
-      className="h-8 rounded-control border border-line2 px-3 hover:bg-raise phone:h-11"
-    >
+    <button type="button" onClick={() => location.reload()} className={`${choice} h-8 w-auto! px-3 font-medium`}>
       {t`Reload the page`}
     </button>
   );

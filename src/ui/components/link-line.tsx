@@ -3,6 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { Check, Copy } from 'lucide-react';
 import { type JSX, type ReactNode, useState } from 'react';
 import { Button } from './button.tsx';
+import { fieldClass } from './control-classes.ts';
 
 export function LinkLine({
   address,
@@ -32,7 +33,7 @@ export function LinkLine({
           aria-label={label}
           value={address}
           onFocus={(event) => event.target.select()}
-          className="h-9 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 font-mono text-small text-t1 phone:h-11"
+          className={`${fieldClass} h-9 min-w-0 flex-1 font-mono text-small phone:h-11`}
         />
         <Button variant="primary" size="large" icon={copied === 'yes' ? Check : Copy} onClick={copy}>
           {t`Copy`}

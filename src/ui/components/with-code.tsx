@@ -1,4 +1,5 @@
 import { Fragment, type JSX, type ReactNode } from 'react';
+import { inlineCode } from './surfaces.ts';
 
 interface WithCodeProps {
   text: string;
@@ -21,7 +22,7 @@ const asMisfit = (piece: string): JSX.Element => (
 
 /** A flag that is broken after a dash reads as another one. */
 const asCode = (piece: string): JSX.Element => (
-  <code translate="no" className="rounded-sm bg-t1/8 px-1 font-mono text-[0.88em]">
+  <code translate="no" className={inlineCode}>
     {marked(piece, /(?<=^| )(--?[a-z][\w-]*)/, (flag) => (
       <span className="whitespace-nowrap">{flag}</span>
     ))}

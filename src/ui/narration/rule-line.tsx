@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
+import { well } from '../components/surfaces.ts';
 import { useCapability } from '../state/capabilities.ts';
 import { ruleOf } from './rules.ts';
 
@@ -11,7 +12,7 @@ export function RuleLine({ event }: { event: TraceEvent }) {
   if (!found) return null;
   const { rule, source, url, simplified } = found;
   return (
-    <div className="mt-4 rounded-card bg-raise px-3 py-2.5 text-small text-t2">
+    <div className={`${well} mt-4 px-3 py-2.5 text-small text-t2`}>
       <p className="font-semibold text-t1">{t`How Swarm works`}</p>
       <p className="mt-0.5">{rule}</p>
       {simplified && hasInternals && <p className="mt-1">{t`Simplified: ${simplified}`}</p>}
@@ -20,7 +21,7 @@ export function RuleLine({ event }: { event: TraceEvent }) {
           href={url}
           target="_blank"
           rel="noreferrer"
-          className="inline-flex min-h-6 items-center text-caption underline underline-offset-2 wrap-anywhere hover:text-t1 phone:min-h-11"
+          className="inline-flex min-h-6 items-center text-small underline underline-offset-2 wrap-anywhere hover:text-t1 phone:min-h-11"
         >
           {t`Source: ${source}`}
         </a>

@@ -19,6 +19,7 @@ import { leaveActivity } from '../../state/activity/switching.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { setPanelExpanded } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
+import { ColumnLoading } from '../column-loading.tsx';
 import { presentLesson } from './present-lesson.ts';
 
 const LessonEditor = lazyWithRetry(async () => ({
@@ -35,26 +36,24 @@ export default function LessonPanel(): JSX.Element {
   const homework = useRunningHomework();
   const isEditing = useGuide((state) => state.editingLesson);
   if (isEditing) return <LessonEditor onPresent={presentLesson} />;
-  if (!lesson) return <p role="status" className="px-5 py-3 text-t2">{t`Loading`}</p>;
+  if (!lesson) return <ColumnLoading />;
   const step = lesson.steps[stepIndex];
-  const group = homework?.assignment ?? chapterOf(lesson);
+  const chapter = chapterOf(lesson);
   const [number, total] = [stepIndex + 1, lesson.steps.length];
   return (
     <section aria-label={t`Lesson`} data-lesson={lesson.id} className="flex min-h-0 flex-1 flex-col">
-      <header className="flex flex-none items-center gap-1 px-5 pt-2 pb-1.5 narrow:px-3.5 phone:py-0 scrolling:py-0.5">
-        <div className="min-w-0 flex-1 text-small">
-          <h2 className="truncate font-semibold">{lesson.title}</h2>
-          <p className="flex whitespace-pre text-t2">
-            {group && (
-              <>
-                <span className="truncate">{group.title}</span>
-                {' · '}
-              </>
-            )}
-            <span>
+      <header className="flex flex-none items-center gap-1 px-4 pt-1.5 narrow:px-3.5 phone:py-0 scrolling:py-0.5">
+        <div className="min-w-0 flex-1 text-small font-semibold text-t3">
+          {homework && <p className="truncate font-normal">{homework.assignment.title}</p>}
+          <div className="flex whitespace-pre">
+            <h2 title={chapter && `${chapter.title}: ${lesson.title}`} className="truncate">
+              {lesson.title}
+            </h2>
+            <p>
+              {' · '}
               {step ? t`Step ${number} of ${total}` : hasSkipped ? t`Some steps skipped` : t`All steps completed`}
-            </span>
-          </p>
+            </p>
+          </div>
         </div>
         {homework && <AssignmentButton homework={homework} />}
         {previewed === lesson.id && !homework && (

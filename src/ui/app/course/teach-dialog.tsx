@@ -6,6 +6,7 @@ import type { Lesson } from '../../../course/format/lesson.ts';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { dialogFooter, well } from '../../components/surfaces.ts';
 import { LessonsToEdit } from '../../features/authoring/user-lesson-list.tsx';
 import { AssignmentEditor } from '../../features/homework/editor/assignment-editor.tsx';
 import { currentItem, newAssignment } from '../../features/homework/editor/assignment-edits.ts';
@@ -45,7 +46,9 @@ export default function TeachDialog(): JSX.Element {
             <LessonsToEdit onPresent={presentLesson} onShare={(lesson) => share(assignmentOf(lesson))} />
             <AssignmentList onEdit={edit} onShare={share} onGrade={openClassResults} />
             <Grading />
-            <p className="mt-4 border-t border-line pt-3 text-t2">{t`To use your own lab sheet, talk, lesson or assignment, drop its file here or choose it under “Open”.`}</p>
+            <p
+              className={`${well} mt-4 px-3 py-2 text-t2`}
+            >{t`To use your own lab sheet, talk, lesson or assignment, drop its file here or choose it under “Open”.`}</p>
           </div>
         </div>
       </Dialog>
@@ -70,7 +73,7 @@ export default function TeachDialog(): JSX.Element {
           <ScormExportButton assignment={shown} />
         </AssignmentShare>
       )}
-      <div className="sticky bottom-0 mt-4 -mb-5 flex flex-wrap gap-2 border-t border-line bg-card py-3">
+      <div className={`${dialogFooter} mt-4 flex flex-wrap gap-2`}>
         <Button icon={ArrowLeft} className="mr-auto" onClick={() => setPage(null)}>{t`Back to Teach`}</Button>
         <Button
           disabled={isEmpty}
@@ -98,7 +101,7 @@ function assignmentOf(lesson: Lesson): Assignment {
 function Grading() {
   return (
     <section aria-labelledby="grading" className="mt-4">
-      <h3 id="grading" className="mb-1 font-[650]">{t`Grading`}</h3>
+      <h3 id="grading" className="mb-1 text-large font-bold">{t`Grading`}</h3>
       <p className="mb-2 text-t2">{t`The page replays your students' files and computes the scores. Nothing is uploaded.`}</p>
       <Button onClick={() => openClassResults()}>{t`Grade results`}</Button>
     </section>

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useId, useState } from 'react';
 import type { Assumption, AssumptionKind } from '../../../protocol/import.ts';
 import { describeAssumption } from '../../../stacks/report/assumption-words.ts';
+import { fieldClass } from '../../components/control-classes.ts';
 
 /** The user's values by assumption id. */
 export type Choices = Readonly<Record<string, string>>;
@@ -10,8 +11,6 @@ export type Choices = Readonly<Record<string, string>>;
 /** A longer list starts with its groups closed, and has a filter. */
 export const SHORT_LIST = 8;
 const NAMED_SERVICES = 4;
-
-export const fieldLook = 'rounded-control border border-line2 bg-stage px-2 text-t1 placeholder:text-t3';
 
 const groupNames: Readonly<Record<AssumptionKind, string>> = {
   override: t`Overridden settings`,
@@ -58,7 +57,7 @@ export function AssumptionList(props: {
           value={filter}
           onChange={(event) => setFilter(event.target.value)}
           onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
-          className={`${fieldLook} mb-2 h-8 w-full phone:h-11`}
+          className={`${fieldClass} mb-2 h-8 w-full phone:h-11`}
         />
       )}
       {Object.entries(groupNames).map(([kind, name]) => {
@@ -125,7 +124,7 @@ function Row(props: {
     spellCheck: false,
     autoCapitalize: 'off',
   };
-  const look = `${fieldLook} w-full scroll-mb-28 text-small ${choice === undefined ? '' : 'border-accent! ring-1 ring-accent'}`;
+  const look = `${fieldClass} w-full scroll-mb-28 text-small ${choice === undefined ? '' : 'border-accent! ring-1 ring-accent'}`;
   const first = services.slice(0, NAMED_SERVICES).join(', ');
   const more = services.length - NAMED_SERVICES;
   return (
@@ -133,7 +132,7 @@ function Row(props: {
       <p id={id} className="min-w-0 text-small wrap-anywhere">
         {describeAssumption(assumption)}
         {services.length > 0 && (
-          <span title={services.join(', ')} className="block text-caption text-t2">
+          <span title={services.join(', ')} className="block text-small text-t2">
             {more > 0 ? t`Needed by ${first} and ${more} more` : t`Needed by ${first}`}
           </span>
         )}

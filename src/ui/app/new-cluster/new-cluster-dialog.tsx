@@ -8,6 +8,7 @@ import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { PictureCard } from '../../components/picture-card.tsx';
+import { dangerNote } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
 import { clientsFromMenu } from '../../state/requested-scenario.ts';
@@ -51,7 +52,7 @@ export default function NewClusterDialog(): JSX.Element {
   return (
     <>
       <Dialog title={t`New cluster`} onClose={closeDialog} width="w-[1300px]">
-        <Alert message={failure} className="mb-3 rounded-control bg-danger-soft px-3 py-2 font-semibold text-danger" />
+        <Alert message={failure} className={`${dangerNote} mb-3 font-semibold text-danger`} />
         <div className="mb-2 flex flex-wrap items-center justify-between gap-2">
           <p className="text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
           <Button onClick={() => openDialog('open')}>{t`Open your own stack or cluster`}</Button>

@@ -49,7 +49,7 @@ export function SizeForm({ onCreate }: { onCreate: (start: Start) => void }): JS
       </form>
       <section aria-labelledby={largeId}>
         <h3 id={largeId} className="mb-1 font-[650]">{t`Large clusters`}</h3>
-        <p className="text-caption text-t2">{t`The largest needs a few seconds to start, and much memory.`}</p>
+        <p className="text-small text-t2">{t`The largest needs a few seconds to start, and much memory.`}</p>
         <div className="flex flex-wrap gap-2">
           {largeScenarios.map((start) => (
             <Button key={start.name} onClick={() => onCreate(start)}>

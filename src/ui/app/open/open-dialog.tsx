@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Files, FolderOpen } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
 import { Button } from '../../components/button.tsx';
+import { choice, fieldClass } from '../../components/control-classes.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { FileButton } from '../../components/file-button.tsx';
 import { WorkList } from '../../features/sharing/autosave/my-work.tsx';
@@ -12,7 +13,6 @@ import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { closeDialog, useDialog } from '../../state/dialog.ts';
 import { send } from '../../state/worker-client.ts';
-import { fieldLook } from '../new-cluster/assumption-list.tsx';
 import { FormingDialog } from '../new-cluster/forming-dialog.tsx';
 import { ImportForm } from '../new-cluster/import-form.tsx';
 import { backToOpen, cancelImport, importLinkedStack, useImport } from '../new-cluster/import-state.ts';
@@ -77,7 +77,7 @@ function Inputs({ failure }: { failure: string }): JSX.Element {
           rows={4}
           autoCapitalize="off"
           spellCheck={false}
-          className={`${fieldLook} min-w-0 flex-1 py-2 font-mono text-caption`}
+          className={`${fieldClass} min-w-0 flex-1 py-2 font-mono text-small`}
         />
         <Button
           variant="primary"
@@ -92,7 +92,7 @@ function Inputs({ failure }: { failure: string }): JSX.Element {
       </p>
       {isAutosaved() && (
         <section aria-labelledby="my-work" className="mt-4">
-          <h3 id="my-work" className="mb-1 font-[650]">{t`My work`}</h3>
+          <h3 id="my-work" className="mb-1 text-large font-bold">{t`My work`}</h3>
           <WorkList />
         </section>
       )}
@@ -121,7 +121,7 @@ function Question({
           type="button"
           data-begin-here
           onClick={() => void run(t`Loading…`, step)}
-          className="mb-2 block w-full rounded-card border border-line2 bg-stage px-3 py-2.5 text-left hover:bg-raise"
+          className={`${choice} mb-2 block px-3 py-2.5`}
         >
           <span className="block font-semibold">{label}</span>
           <span className="block text-small text-t2">{about}</span>

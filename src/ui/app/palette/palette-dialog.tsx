@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, useId, useMemo, useRef, useState } from 'react';
+import { fieldClass } from '../../components/control-classes.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { HitText } from '../../player/search/hit-text.tsx';
 import { useSearch } from '../../player/search/use-search.ts';
@@ -72,7 +73,7 @@ export default function PaletteDialog() {
           setShowsAll(false);
         }}
         onKeyDown={onKeyDown}
-        className="h-10 w-full rounded-control border border-line2 bg-stage px-3 text-body text-t1 placeholder:text-t3"
+        className={`${fieldClass} h-10 w-full px-3 text-lens`}
       />
       <p role="status" className="min-h-6 px-3 pt-1 text-small text-t2">
         {answers.notice || (found.length === 0 ? t`No results` : '')}
@@ -96,7 +97,7 @@ export default function PaletteDialog() {
             // A drag selects a passage's text, to copy a command.
             onClick={() => (!entry.hit || getSelection()?.isCollapsed !== false) && choose(entry)}
             onPointerMove={() => setActive(index)}
-            className="flex min-h-9 cursor-default flex-wrap items-baseline gap-x-3 px-3 py-[7px] aria-selected:bg-raise aria-selected:shadow-[inset_3px_0_0_var(--t1)]"
+            className="flex min-h-9 cursor-default flex-wrap items-baseline gap-x-3 rounded-control px-3 py-[7px] aria-selected:bg-accent-soft aria-selected:inset-ring aria-selected:inset-ring-accent"
           >
             {entry.hit ? <HitText hit={entry.hit} /> : <EntryText entry={entry} />}
           </div>
@@ -109,7 +110,7 @@ export default function PaletteDialog() {
 function EntryText({ entry: { group, text, isCommand } }: { entry: Entry }): JSX.Element {
   return (
     <>
-      <span className="w-20 flex-none text-caption text-t3">{group}</span>
+      <span className="w-20 flex-none text-small text-t3">{group}</span>
       <span
         translate={isCommand ? 'no' : undefined}
         className={`min-w-0 flex-1 wrap-anywhere ${isCommand ? 'font-mono text-small' : ''}`}

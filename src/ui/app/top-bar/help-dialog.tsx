@@ -72,7 +72,7 @@ export default function HelpDialog() {
                     translate="no"
                     key={key}
                     aria-label={spokenKeys[name]}
-                    className="inline-block h-[22px] min-w-[22px] rounded-[3px] border border-line2 px-[5px] text-center text-caption leading-5"
+                    className="inline-block h-[22px] min-w-[22px] rounded-tag bg-raise px-1.5 text-center text-small leading-[22px]"
                   >
                     {name}
                   </kbd>

@@ -6,6 +6,7 @@ import { copyWatchedSwarm } from '../../../stacks/docker-output/copy-watched-swa
 import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { dangerNote } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { call } from '../../state/worker-client.ts';
 import { storeCopy } from './swarm-copy.ts';
@@ -39,7 +40,7 @@ export default function SimulateButton(): JSX.Element {
       </Button>
       {failure !== null && (
         <Dialog title={t`Could not copy the swarm`} onClose={() => setFailure(null)}>
-          <Alert message={failure} className="mb-3 rounded-control bg-danger-soft px-3 py-2 text-danger" />
+          <Alert message={failure} className={`${dangerNote} mb-3 text-danger`} />
           <Button variant="primary" onClick={simulate}>{t`Try again`}</Button>
         </Dialog>
       )}

@@ -3,7 +3,9 @@ import { t } from '@lingui/core/macro';
 import { Trash2 } from 'lucide-react';
 import type { Hint, Prediction } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
-import { CheckField, field, Labelled } from '../../player/controls/editor-fields.tsx';
+import { lineField } from '../../components/control-classes.ts';
+import { well } from '../../components/surfaces.ts';
+import { CheckField, Labelled, wideField } from '../../player/controls/editor-fields.tsx';
 import { stepOf } from '../../player/store/lesson-store.ts';
 import { addHint, changeStep, useRecorder } from './lesson-recorder.ts';
 
@@ -15,7 +17,7 @@ export function Hints() {
     changeStep({ hints: hints.map((hint, index) => (index === at ? { ...hint, ...one } : hint)) });
   return (
     <details open={hints.length > 0 || undefined}>
-      <summary className="cursor-pointer text-caption text-t2 phone:min-h-11">{t`Hints for mistakes`}</summary>
+      <summary className="cursor-pointer text-small text-t2 phone:min-h-11">{t`Hints for mistakes`}</summary>
       {hints.map((hint, index) => {
         // Two hints may have the same condition, and hints are never reordered.
         const key = index;
@@ -29,7 +31,7 @@ export function Hints() {
                 placeholder={t`Shown while the condition is true`}
                 value={hint.say}
                 onChange={(event) => change(index, { say: event.target.value })}
-                className={`${field} block`}
+                className={`${wideField} block`}
               />
               <CheckField check={hint.when} onChange={(when) => change(index, { when })} />
             </div>
@@ -50,7 +52,7 @@ export function Hints() {
           aria-label={t`Condition for a new hint`}
           value=""
           onChange={({ target }) => addHint(proposed[Number(target.value)]!)}
-          className="mt-1 h-9 w-full rounded-control border border-line2 bg-stage px-2 phone:h-11"
+          className={`${lineField} mt-1 w-full`}
         >
           <option value="" disabled>
             {t`Add a hint for when…`}
@@ -74,8 +76,8 @@ export function Question() {
   if (!predict) return <Button onClick={() => changeStep({ predict: blank })}>{t`Add a prediction question`}</Button>;
   const change = (one: Partial<Prediction>) => changeStep({ predict: { ...predict, ...one } });
   return (
-    <fieldset className="border border-line p-3">
-      <legend className="px-1 text-caption text-t2">{t`Prediction question: select the correct answer`}</legend>
+    <fieldset className={`${well} p-3`}>
+      <legend className="px-1 text-small text-t2">{t`Prediction question: select the correct answer`}</legend>
       <div className="mb-2 flex items-start gap-1">
         <input
           aria-label={t`Question`}
@@ -83,7 +85,7 @@ export function Question() {
           placeholder={t`Question`}
           value={predict.question}
           onChange={(event) => change({ question: event.target.value })}
-          className={field}
+          className={wideField}
         />
         <Button
           data-destructive
@@ -111,7 +113,7 @@ export function Question() {
               maxLength={200}
               value={answer}
               onChange={({ target }) => change({ answers: predict.answers.with(index, target.value) })}
-              className={field}
+              className={wideField}
             />
           </div>
         );
@@ -128,7 +130,7 @@ export function Question() {
               maxLength={4000}
               value={predict.because}
               onChange={(event) => change({ because: event.target.value })}
-              className={`${field} block`}
+              className={`${wideField} block`}
             />
           )}
         </Labelled>

@@ -5,7 +5,8 @@ import { useState } from 'react';
 import type { Goal, Lesson } from '../../../course/format/lesson.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { Checkbox } from '../../components/fields.tsx';
-import { CheckField, field, Labelled, TextField } from '../../player/controls/editor-fields.tsx';
+import { accentNote } from '../../components/surfaces.ts';
+import { CheckField, Labelled, TextField, wideField } from '../../player/controls/editor-fields.tsx';
 import { SavedFileReport } from '../../player/playtest/saved-file-report.tsx';
 import { saveAsFile } from '../../player/store/lesson-files.ts';
 import { draftProblem, useUserLessons } from '../../player/store/user-lessons.ts';
@@ -39,7 +40,7 @@ export function LessonEditor({ onPresent }: { onPresent: (lesson: Lesson) => voi
   return (
     <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
       <header className="flex items-center gap-3 px-5 pt-3 pb-2 phone:px-[14px] phone:pt-0">
-        <p className="min-w-0 flex-1 text-caption text-t3">{t`Step ${number} of ${total}`}</p>
+        <p className="min-w-0 flex-1 text-small text-t3">{t`Step ${number} of ${total}`}</p>
         <Checkbox className="gap-2 text-small phone:min-h-11" checked={isRecording} onChange={setRecording}>
           {t`Record my actions`}
         </Checkbox>
@@ -66,7 +67,7 @@ export function LessonEditor({ onPresent }: { onPresent: (lesson: Lesson) => voi
               value={step.text.join('\n')}
               onChange={(event) => changeStep({ text: event.target.value.split('\n') })}
               placeholder={t`Write the instructions, then carry them out. Each command or fault is added here as a button.`}
-              className={`${field} block leading-[21px]`}
+              className={`${wideField} block leading-[21px]`}
             />
           )}
         </Labelled>
@@ -77,7 +78,7 @@ export function LessonEditor({ onPresent }: { onPresent: (lesson: Lesson) => voi
         <Button variant="quiet" icon={FileText} disabled={lacks !== null} onClick={switchToMarkdown}>
           {t`Edit as Markdown`}
         </Button>
-        <p role="status" className={notice || isLost ? 'border-l-2 border-t1 pl-3 text-t1' : 'sr-only'}>
+        <p role="status" className={notice || isLost ? accentNote : 'sr-only'}>
           {notice || (isLost && t`This browser cannot store the lesson. Save it as a file.`)}
         </p>
       </div>
@@ -144,7 +145,7 @@ function Goals() {
   const all = [...goals, ...others].toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   return (
     <fieldset>
-      <legend className="mb-1 text-caption text-t2">{t`Goals: changes since the step started`}</legend>
+      <legend className="mb-1 text-small text-t2">{t`Goals: changes since the step started`}</legend>
       {all.length === 0 && (
         <p className="text-small text-t3">{t`Change the cluster to get suggestions. A step without goals is text only.`}</p>
       )}
@@ -175,7 +176,7 @@ function GoalLine({ goal, isGoal }: { goal: Goal; isGoal: boolean }) {
             maxLength={200}
             value={goal.say}
             onChange={(event) => changeGoal(goal, { say: event.target.value })}
-            className={field}
+            className={wideField}
           />
           <CheckField check={goal.check} onChange={(check) => changeGoal(goal, { check })} />
         </div>

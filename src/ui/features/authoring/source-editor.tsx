@@ -42,7 +42,7 @@ export function SourceEditor({
         <h2 className="min-w-0 flex-1 truncate font-semibold">{lesson.title}</h2>
         <CloseButton aria-label={t`Save and close the editor`} onClick={closeRecorder} />
       </header>
-      <div className="min-h-0 flex-1 overflow-y-auto border-y border-line bg-stage focus-within:border-accent">
+      <div className="min-h-0 flex-1 overflow-y-auto border-y border-line bg-well focus-within:border-accent">
         <div className="relative min-h-full py-2">
           <div ref={rows} translate="no" aria-hidden="true" className={wrapping}>
             {lines.map((text, index) => {

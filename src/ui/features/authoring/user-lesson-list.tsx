@@ -5,7 +5,7 @@ import { type FormEvent, type JSX, type ReactNode, useId, useState } from 'react
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
-import { lineField } from '../../player/controls/editor-fields.tsx';
+import { lineField, listRow } from '../../components/control-classes.ts';
 import { Failure } from '../../player/controls/file-controls.tsx';
 import { useHomework } from '../../player/homework/homework-store.ts';
 import { hasStudent, linkedLessonOf } from '../../player/homework/practice.ts';
@@ -87,9 +87,9 @@ function UserLessonList(props: {
   if (lessons.length === 0 && !removed && !children) return null;
   return (
     <section aria-labelledby="own-lessons" className="mb-4 not-first:mt-3">
-      <h3 id="own-lessons" className="mb-1 font-[650]">{t`Your lessons`}</h3>
+      <h3 id="own-lessons" className="mb-1 text-large font-bold">{t`Your lessons`}</h3>
       {lessons.length > 0 && (
-        <ul className="mb-3 border-t border-line">
+        <ul className="mb-3">
           {lessons.map((lesson) => (
             <UserLesson key={lesson.id} lesson={lesson} onRemoved={setRemoved}>
               {controls?.(lesson)}
@@ -123,11 +123,11 @@ function UserLesson(props: { lesson: Lesson; onRemoved: (lesson: Lesson) => void
     onRemoved(lesson);
   };
   return (
-    <li className="flex flex-wrap items-center justify-end gap-1 border-b border-line">
+    <li className="flex flex-wrap items-center justify-end gap-1">
       <button
         type="button"
         onClick={() => (draftProblem(lesson) === null ? openLesson(lesson.id) : editUserLesson(lesson.id))}
-        className="min-w-40 flex-1 px-3 py-[7px] text-left hover:bg-raise phone:min-h-11"
+        className={`${listRow} -ml-2 min-w-40 flex-1 px-2 py-[7px]`}
       >
         <span className="block font-semibold">{title}</span>
         <span className="block text-small text-t2">{lesson.about}</span>

@@ -5,8 +5,10 @@ import { type FormEvent, useId, useState } from 'react';
 import type { TimingProfile } from '../../../protocol/start.ts';
 import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
+import { fieldClass, listRow } from '../../components/control-classes.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { Checkbox, NumberField } from '../../components/fields.tsx';
+import { dangerNote } from '../../components/surfaces.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, useComparison } from '../../state/comparison.ts';
@@ -24,7 +26,7 @@ export default function CompareDialog() {
   const others = branches.filter(({ id }) => id !== branch);
   return (
     <Dialog title={t`Compare side by side`} onClose={closeDialog} width="w-[560px]">
-      <Alert message={failure || linkFailure} className="mb-3 border-l-2 border-danger pl-3 font-semibold" />
+      <Alert message={failure || linkFailure} className={`${dangerNote} mb-3 font-semibold`} />
       <p className="mb-3 text-t2">{t`Two clusters run on one clock. Your actions apply to both, and their differences are marked.`}</p>
       {others.length > 0 && (
         <Choices
@@ -70,14 +72,14 @@ function Choices(props: {
   return (
     <>
       <h3 className="mt-3 text-body font-[650]">{title}</h3>
-      <ul className="mt-1 border-t border-line">
+      <ul className="-mx-3 mt-1">
         {choices.map(({ key, name, about, pick }) => (
-          <li key={key} className="border-b border-line">
+          <li key={key}>
             <button
               type="button"
               disabled={disabled}
               onClick={pick}
-              className="flex w-full flex-col px-3 py-[9px] text-left hover:bg-raise disabled:opacity-50"
+              className={`${listRow} flex w-full flex-col px-3 py-2 disabled:opacity-50`}
             >
               <span className="font-[650]">{name}</span>
               <span className="text-small text-t2">{about}</span>
@@ -131,14 +133,14 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
           />
         )}
         <p>
-          <label htmlFor={profileId} className="block text-caption text-t2">
+          <label htmlFor={profileId} className="block text-small text-t2">
             {t`Election timeout`}
           </label>
           <select
             id={profileId}
             value={profile}
             onChange={(event) => setProfile(event.target.value === 'paper' ? 'paper' : 'docker')}
-            className="h-9 rounded-control border border-line2 bg-stage px-2 text-t1 phone:h-11"
+            className={`${fieldClass} h-9 phone:h-11`}
           >
             <option value="docker">{t`Swarm (10 to 19 s)`}</option>
             <option value="paper">{t`Raft paper (150 to 300 ms)`}</option>

@@ -6,6 +6,7 @@ import { Button, CloseButton } from '../../components/button.tsx';
 import { Checkbox } from '../../components/fields.tsx';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { singlePress } from '../../components/single-press.ts';
+import { dangerNote } from '../../components/surfaces.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { makeMove, selectBoth, setBoth, useComparison } from '../../state/comparison.ts';
 import { type Difference, differences } from './differences.ts';
@@ -76,7 +77,7 @@ function Repeated() {
   const right = useComparison((state) => state.active?.right ?? '');
   if (!repeated || repeated.exit === 0) return null;
   return (
-    <p role="status" className="mt-2 border-l-2 border-danger pl-3 text-small">
+    <p role="status" className={`${dangerNote} mt-2 text-small`}>
       <b className="font-[650]">{t`The command failed on the side “${right}”:`}</b>{' '}
       <code translate="no" className="font-mono break-words">
         {repeated.screen.trim() || `exit ${repeated.exit}`}
@@ -99,7 +100,7 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
       {found.length > 0 && (
         <table className="mt-1 w-full table-fixed border-collapse text-small">
           <thead>
-            <tr className="text-left text-caption text-t3">
+            <tr className="text-left text-small text-t3">
               <th scope="col" className="w-[27%] font-normal">
                 {t`Subject`}
               </th>
@@ -118,7 +119,7 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
           </tbody>
         </table>
       )}
-      {found.length > SHOWN && <p className="text-caption text-t3">{t`+${hidden} more`}</p>}
+      {found.length > SHOWN && <p className="text-small text-t3">{t`+${hidden} more`}</p>}
     </>
   );
 }

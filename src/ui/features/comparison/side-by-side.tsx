@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useMemo } from 'react';
+import { TabList } from '../../components/tabs.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useComparison } from '../../state/comparison.ts';
 import { DifferenceMarks } from './difference-marks.tsx';
@@ -20,28 +21,22 @@ export default function SideBySide({ children }: { children: ReactNode }) {
   if (!active) return children;
   const { left: leftName, right: rightName } = active;
   const sides = [
-    { side: 'left', name: active.left },
-    { side: 'right', name: active.right },
+    { id: 'left', label: leftName },
+    { id: 'right', label: rightName },
   ] as const;
   return (
     <div className="flex min-h-0 min-w-0 flex-1 flex-col">
       {isNarrow && (
-        <div role="tablist" aria-label={t`Side`} className="flex h-11 flex-none border-b border-line bg-card">
-          {sides.map(({ side, name }) => (
-            <button
-              key={side}
-              type="button"
-              role="tab"
-              aria-selected={side === shownSide}
-              onClick={() => useComparison.setState({ shownSide: side })}
-              className="flex-1 text-lens text-t2 aria-selected:font-[650] aria-selected:text-t1 aria-selected:shadow-[inset_0_-3px_0_var(--t1)]"
-            >
-              {name}
-            </button>
-          ))}
-        </div>
+        <TabList
+          name={t`Side`}
+          controls="compared-sides"
+          tabs={sides}
+          active={shownSide}
+          onChange={(side) => useComparison.setState({ shownSide: side })}
+          className="mx-2 flex-none"
+        />
       )}
-      <div className="relative flex min-h-0 min-w-0 flex-1">
+      <div id="compared-sides" className="relative flex min-h-0 min-w-0 flex-1">
         <section
           aria-label={t`Left: ${leftName}`}
           className={`relative flex min-h-0 min-w-0 flex-1 flex-col [--least-picture:0px] ${isNarrow && shownSide === 'right' ? 'invisible' : ''}`}
@@ -55,7 +50,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
           className={
             isNarrow
               ? `absolute inset-0 flex flex-col bg-stage ${shownSide === 'left' ? 'invisible' : ''}`
-              : 'relative flex min-h-0 min-w-0 flex-1 flex-col border-l-2 border-line2'
+              : 'relative flex min-h-0 min-w-0 flex-1 flex-col border-l border-line'
           }
         >
           {!isNarrow && <SideName name={active.right} />}
@@ -74,7 +69,5 @@ export default function SideBySide({ children }: { children: ReactNode }) {
 }
 
 function SideName({ name }: { name: string }) {
-  return (
-    <h2 className="flex-none truncate border-b border-line bg-card px-5 text-lens leading-8 font-[650]">{name}</h2>
-  );
+  return <h2 className="flex-none truncate px-5 text-lens leading-8 font-[650]">{name}</h2>;
 }

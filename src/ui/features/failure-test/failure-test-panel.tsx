@@ -12,6 +12,8 @@ import {
 import { Alert } from '../../components/alert.tsx';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
+import { ProgressBar } from '../../components/progress-bar.tsx';
+import { accentNote, dangerNote } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -59,7 +61,7 @@ export function FailureTestPanel({
         {!isRunning && <RunAgain result={result} />}
         {shown && <ExportMenu report={shown.report} />}
       </div>
-      <Alert message={error} className="mx-3 mb-2 flex-none rounded-card bg-danger-soft px-2.5 py-1.5" />
+      <Alert message={error} className={`${dangerNote} mx-3 mb-2 flex-none`} />
       {!isRunning && (
         <div role="status" className="flex-none">
           {shown && <Standing result={shown} />}
@@ -110,16 +112,12 @@ function Progress({ progress: { done, total, title, isRemedy } }: { progress: Fa
       : title || t`Copying the cluster`;
   return (
     <div className="space-y-2 px-1">
-      <div
-        role="progressbar"
+      <ProgressBar
         aria-label={isRemedy ? t`Remedies` : t`Experiments`}
-        aria-valuenow={done}
-        aria-valuemax={Math.max(1, total)}
         aria-valuetext={text}
-        className="h-1.5 rounded-full bg-line"
-      >
-        <div className="h-full rounded-full bg-accent" style={{ width: `${(100 * done) / Math.max(1, total)}%` }} />
-      </div>
+        value={done}
+        max={Math.max(1, total)}
+      />
       <div className="flex items-start justify-between gap-2">
         <p className="text-t2">{text}</p>
         <Button size="small" onClick={cancelFailureTest}>{t`Cancel`}</Button>
@@ -164,7 +162,7 @@ function Standing({ result: { report, branch, isOutdated, watched } }: { result:
 
 export function Notice({ text, children }: { text: string; children: ReactNode }): JSX.Element {
   return (
-    <p className="mx-3 mb-2 flex items-center justify-between gap-2 rounded-card bg-accent-soft px-2.5 py-1.5">
+    <p className={`mx-3 mb-2 flex items-center justify-between gap-2 ${accentNote}`}>
       {text}
       {children}
     </p>

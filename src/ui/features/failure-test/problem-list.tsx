@@ -5,6 +5,8 @@ import type { JSX } from 'react';
 import type { Experiment, FailureReport, Problem } from '../../../protocol/failure-test.ts';
 import { watchExperiment } from '../../actions/failure-test.ts';
 import { Button } from '../../components/button.tsx';
+import { listRow } from '../../components/control-classes.ts';
+import { well } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { openDialog } from '../../state/dialog.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
@@ -30,8 +32,6 @@ export function ProblemList(props: Props): JSX.Element {
   );
 }
 
-const edgeOf = ({ severity }: Problem): string => (severity === 'error' ? 'border-danger' : 'border-t2');
-
 function Title({ problem, isSelected }: { problem: Problem; isSelected: boolean }): JSX.Element {
   const { id, severity, title, cases } = problem;
   const isError = severity === 'error';
@@ -42,7 +42,7 @@ function Title({ problem, isSelected }: { problem: Problem; isSelected: boolean 
         type="button"
         aria-current={isSelected || undefined}
         onClick={() => useFailureTest.setState({ selected: id })}
-        className={`flex w-full items-center gap-1.5 rounded-control border px-2 py-[3px] text-left phone:min-h-11 ${isError ? 'text-danger' : ''} ${isSelected ? `${edgeOf(problem)} ${isError ? 'bg-danger-soft' : 'bg-raise'}` : 'border-line bg-stage hover:border-line2'}`}
+        className={`${listRow} flex w-full items-center gap-1.5 px-2 py-1 aria-[current]:inset-ring ${isError ? 'text-danger aria-[current]:bg-danger-soft' : 'aria-[current]:bg-raise'}`}
       >
         <Icon size={16} aria-hidden="true" className="flex-none" />
         <b>{isError ? t`Error: ${title}` : t`Risk: ${title}`}</b>{' '}
@@ -67,10 +67,7 @@ function Details({ problem, report, onShowPlace, onApply }: Props & { problem: P
   const causes = cases.map(({ cause }) => cause).filter(Boolean);
   const premises = cases.flatMap(({ restsOn }) => restsOn.map(({ text }) => text));
   return (
-    <section
-      aria-label={title}
-      className={`divide-y divide-line rounded-card border bg-stage px-2.5 *:py-1.5 ${edgeOf(problem)}`}
-    >
+    <section aria-label={title} className={`${well} divide-y divide-line px-2.5 *:py-1.5`}>
       <div>
         {first}
         {others.length > 0 && (
@@ -99,7 +96,7 @@ function Details({ problem, report, onShowPlace, onApply }: Props & { problem: P
           <p>{t`To accept a problem, add this to the service:`}</p>
           <pre
             translate="no"
-            className="rounded-control bg-card p-1.5 font-mono text-caption whitespace-pre-wrap select-all"
+            className="rounded-control bg-card p-1.5 font-mono text-small whitespace-pre-wrap select-all"
           >
             {`x-swarmscope:\n  accept:\n    ${id}: ${t`your reason`}`}
           </pre>

@@ -74,10 +74,10 @@ const LINE_COLOURS: Record<string, string> = { '+': 'bg-accent-soft text-accent'
 /** Only changed lines wrap, because the change is often at their end. */
 function Diff({ file, diff }: Fix['changes'][number]): JSX.Element {
   return (
-    <section aria-label={t`Changes to ${file}`} className="overflow-hidden rounded-control border border-line">
+    <section aria-label={t`Changes to ${file}`} className="overflow-hidden rounded-control bg-card">
       <pre
         translate="no"
-        className="font-mono text-caption whitespace-pre-wrap *:block *:pr-1.5 *:pl-[12ch] *:-indent-[11ch]"
+        className="font-mono text-small whitespace-pre-wrap *:block *:pr-1.5 *:pl-[12ch] *:-indent-[11ch]"
       >
         {diff.split('\n').map((line, index) => {
           const start = /^@@ -(\d+)/.exec(line)?.[1];

@@ -51,7 +51,7 @@ function CoverageTable({ coverage }: { coverage: readonly Coverage[] }): JSX.Ele
     </td>
   );
   return (
-    <table aria-label={t`What was tested`} className="w-full text-left text-caption/5">
+    <table aria-label={t`What was tested`} className="w-full text-left text-small/5">
       <thead>
         <tr className="border-b border-line text-t2">
           {[t`Service`, t`Tasks`, t`Requests`, t`Data`].map((heading) => (

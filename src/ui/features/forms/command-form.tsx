@@ -4,6 +4,7 @@ import { type FormEvent, type JSX, type ReactNode, useEffect, useRef, useState }
 import type { ButtonResult } from '../../../protocol/buttons.ts';
 import { perform } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
+import { CommandBlock } from '../../components/command-block.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
@@ -55,9 +56,9 @@ export function CommandForm(props: Props): JSX.Element {
       <form ref={form} onSubmit={(event) => void submit(event)} noValidate className="grid grid-cols-1 gap-2.5">
         {intro && <p className="text-small text-t2">{intro}</p>}
         <ShownErrors value={shownErrors}>{children}</ShownErrors>
-        <p className="min-h-12 rounded-control border border-line bg-stage px-2 py-1.5 text-caption">
+        <CommandBlock className="min-h-13 px-3 py-2">
           {command === null ? t`Nothing has changed yet.` : <CommandText command={command} />}
-        </p>
+        </CommandBlock>
         <div role="alert" className="grid gap-1 text-small wrap-anywhere text-danger empty:hidden">
           {Object.entries(shownErrors).map(([name, message]) => (
             <p key={name} id={errorId(name)}>

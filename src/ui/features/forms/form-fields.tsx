@@ -1,6 +1,7 @@
 /** The parts of a form that builds a command. */
 import { type ComponentProps, createContext, Fragment, type JSX, useContext, useId } from 'react';
 import { Button } from '../../components/button.tsx';
+import { lineField } from '../../components/control-classes.ts';
 
 /** Messages by the name of their field. */
 export type FieldErrors = Partial<Record<string, string>>;
@@ -10,8 +11,7 @@ export const ShownErrors = createContext<FieldErrors>({});
 export const errorId = (field: string): string => `form-error-${field}`;
 
 const LABEL = 'grid min-w-0 content-end gap-0.5 text-small text-t2';
-const CONTROL =
-  'h-8 w-full min-w-0 rounded-control border border-line2 bg-stage px-2 text-body text-t1 placeholder:text-t3 disabled:bg-raise aria-invalid:border-danger phone:h-11';
+const CONTROL = `${lineField} w-full text-body`;
 
 interface TextProps extends Omit<ComponentProps<'input'>, 'onChange'> {
   name: string;
@@ -71,7 +71,7 @@ export function Presets({ label, value, options, onChange }: ChoiceProps): JSX.E
           key={option}
           aria-pressed={option === value}
           onClick={() => onChange(option)}
-          className="grow aria-pressed:border-accent aria-pressed:font-semibold aria-pressed:text-accent"
+          className="grow aria-pressed:inset-ring aria-pressed:inset-ring-accent"
         >
           {text}
         </Button>
@@ -83,7 +83,7 @@ export function Presets({ label, value, options, onChange }: ChoiceProps): JSX.E
 /** Wraps between words only, so that no flag is broken at its hyphens. */
 export function CommandText({ command }: { command: string }): JSX.Element {
   return (
-    <code translate="no" className="font-mono text-caption break-words">
+    <code translate="no" className="font-mono text-small break-words">
       {[...command.matchAll(/\S+/g)].map(({ 0: word, index }) => (
         <Fragment key={index}>
           <span className="inline-block max-w-full">{word}</span>{' '}

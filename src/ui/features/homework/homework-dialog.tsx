@@ -8,6 +8,7 @@ import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { singlePress } from '../../components/single-press.ts';
+import { accentNote, dialogFooter } from '../../components/surfaces.ts';
 import { itemsOf, type Standing, standingOf } from '../../player/homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../../player/homework/homework-store.ts';
 import { originText, pointsText } from '../../player/homework/homework-texts.ts';
@@ -69,7 +70,7 @@ function Summary(props: { homework: Homework; standing: Standing; isRenaming: bo
     setHandedIn(await handIn(homework));
   };
   return (
-    <div className="sticky bottom-0 -mb-5 space-y-1.5 border-t border-line bg-card py-3">
+    <div className={`${dialogFooter} space-y-1.5`}>
       <div className="flex items-center gap-3">
         <p className="flex-1 text-large font-[650]">
           {pointsText(grade)} {grade.total > 0 && t`(${percent}%)`}
@@ -104,7 +105,7 @@ function Summary(props: { homework: Homework; standing: Standing; isRenaming: bo
 
 function Receipt({ file, failure }: HandedIn): JSX.Element {
   return (
-    <p className="rounded-control bg-accent-soft px-2.5 py-1.5">
+    <p className={accentNote}>
       <b>{t`Send the file ${file} from your downloads to your teacher.`}</b>{' '}
       {t`Swarmscope sends nothing itself. If you work on, hand in again.`}{' '}
       {failure !== null && t`Unsolved exercises could not be checked first: ${failure}`}

@@ -5,6 +5,7 @@ import { Trash2 } from 'lucide-react';
 import { type JSX, useId, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
+import { well } from '../../components/surfaces.ts';
 import { standingOf } from '../../player/homework/homework-items.ts';
 import { type Homework, idsOf, removeHomework, useHomework } from '../../player/homework/homework-store.ts';
 import { originText, pointsText } from '../../player/homework/homework-texts.ts';
@@ -22,7 +23,7 @@ export function HomeworkSection(): JSX.Element | null {
   return (
     <section aria-labelledby={titleId} className="mb-3">
       <h3 id={titleId} className="mb-1 font-[650]">{t`Your assignments`}</h3>
-      <ul {...singlePress} className="divide-y divide-line rounded-card border border-line bg-stage">
+      <ul {...singlePress} className={`divide-y divide-line ${well}`}>
         {all.map((homework) => (
           <Row key={homework.assignment.id} homework={homework} />
         ))}

@@ -5,6 +5,7 @@ import { type JSX, useId } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
+import { well } from '../../components/surfaces.ts';
 import type { ItemStanding } from '../../player/homework/homework-items.ts';
 import type { Homework } from '../../player/homework/homework-store.ts';
 import { pointsText } from '../../player/homework/homework-texts.ts';
@@ -15,7 +16,7 @@ import { useLesson } from '../../player/store/lesson-store.ts';
 export function ItemList({ homework, items }: { homework: Homework; items: readonly ItemStanding[] }): JSX.Element {
   const next = items.find(({ state }) => state !== 'done');
   return (
-    <ol aria-label={t`Items`} className="divide-y divide-line rounded-card border border-line bg-stage">
+    <ol aria-label={t`Items`} className={`divide-y divide-line ${well}`}>
       {items.map((item) => (
         <Item key={item.id} homework={homework} item={item} isNext={item === next} />
       ))}

@@ -5,7 +5,7 @@ import { type JSX, useEffect, useId, useRef } from 'react';
 import { areSimilarNames, nameKey } from '../../../course/grading/assignment.ts';
 import { MAX_NAME } from '../../../course/grading/result.ts';
 import { Button } from '../../components/button.tsx';
-import { field } from '../../player/controls/editor-fields.tsx';
+import { wideField } from '../../player/controls/editor-fields.tsx';
 import { recordingsStored, recordUnsolved } from '../../player/homework/graded-challenge.ts';
 import {
   type Homework,
@@ -80,7 +80,7 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
             maxLength={MAX_NAME}
             value={draft ?? name}
             onChange={(event) => setDraft(event.target.value)}
-            className={`${field} phone:min-h-11`}
+            className={`${wideField} phone:min-h-11`}
           />
         </div>
         {(name === '' || isChanged) && !leavesWork && (

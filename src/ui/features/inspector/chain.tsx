@@ -69,7 +69,7 @@ function Step({ event, isLast }: { event: TraceEvent; isLast: boolean }) {
         aria-label={t`Go to ${time}`}
         tooltip={t`Go to ${time}`}
         onClick={() => void lookAt({ event: event.id })}
-        className="px-1! font-mono text-caption!"
+        className="px-1! font-mono text-small!"
       >
         {time}
       </Button>

@@ -29,7 +29,7 @@ export function Table({
   return (
     <table aria-label={name} className="mt-1.5 w-full border-collapse text-left text-small">
       <thead>
-        <tr className="text-caption text-t3">
+        <tr className="text-small text-t3">
           {columns.map((column) => (
             <th key={column} scope="col" className="px-1.5 align-bottom font-normal">
               {column}

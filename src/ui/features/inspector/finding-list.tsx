@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import { causeOf, subjectOf, wordsOf } from '../../../diagnosis/findings/finding-words.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { FindingEntry } from '../../actions/finding-entry.tsx';
+import { well } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { ObjectLink } from './object-link.tsx';
 
@@ -12,7 +13,7 @@ export function FindingList({ own, findings }: Record<'own' | 'findings', readon
   if (own.length === 0) return null;
   const causes = own.map((finding) => causeOf(finding, findings));
   return (
-    <ul aria-label={t`Its problems`} className="mb-3 divide-y divide-line rounded-card border border-line bg-stage">
+    <ul aria-label={t`Its problems`} className={`mb-3 divide-y divide-line ${well}`}>
       {own.map((finding, index) => {
         const cause = causes[index];
         const isNamedHere = cause && !own.includes(cause) && causes.indexOf(cause) === index;

@@ -69,12 +69,12 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
   return (
     <div className="flex items-start gap-2 px-4 pt-3 phone:pt-0">
       <div className="min-w-0 flex-1">
-        <p className="text-caption text-t3">{type}</p>
+        <p className="text-small text-t3">{type}</p>
         <h2
           translate="no"
           id="inspector-title"
           tabIndex={-1}
-          className={`flex items-center gap-2 font-[650] outline-none wrap-anywhere ${inspected.kind === 'event' ? 'text-large' : 'text-heading'}`}
+          className={`flex items-center gap-2 font-bold outline-none wrap-anywhere ${inspected.kind === 'event' ? 'text-large' : 'text-heading'}`}
         >
           <Swatch inspected={inspected} />
           {title}
@@ -102,7 +102,7 @@ function Swatch({ inspected }: { inspected: Inspected }) {
     return <span className="h-1 w-5 flex-none rounded-full" style={{ background: colourOf(inspected.network.name) }} />;
   if (!('service' in inspected) || !inspected.service) return null;
   const { fill, edge } = serviceIdentity(inspected.service.hueIndex, theme);
-  return <span className="size-3.5 flex-none rounded-[3px] border" style={{ background: fill, borderColor: edge }} />;
+  return <span className="size-4 flex-none rounded-[5px] border" style={{ background: fill, borderColor: edge }} />;
 }
 
 function TimeButtons({ event: { id } }: { event: TraceEvent }) {

@@ -5,6 +5,7 @@ import { useEffect, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
+import { well } from '../../components/surfaces.ts';
 import { call } from '../../state/worker-client.ts';
 import type { JsonRequest } from './subject.ts';
 
@@ -36,7 +37,7 @@ function Response({ host, path }: { host: string; path: string }) {
   return (
     <>
       <div className="flex items-center gap-1">
-        <code translate="no" className="min-w-0 flex-1 text-caption text-t2 wrap-anywhere">
+        <code translate="no" className="min-w-0 flex-1 text-small text-t2 wrap-anywhere">
           GET {path}
         </code>
         <Button variant="quiet" icon={RefreshCw} aria-label={t`Refresh`} onClick={() => setRefreshes(refreshes + 1)} />
@@ -50,10 +51,7 @@ function Response({ host, path }: { host: string; path: string }) {
       <p role="status" className="pb-1 text-small">
         {note}
       </p>
-      <ScrollRegion
-        name={t`JSON response of ${host}`}
-        className="overflow-auto rounded-control border border-line bg-stage p-3 text-caption select-text"
-      >
+      <ScrollRegion name={t`JSON response of ${host}`} className={`${well} overflow-auto p-3 text-small select-text`}>
         <pre translate="no">{text ?? t`Loading…`}</pre>
       </ScrollRegion>
     </>

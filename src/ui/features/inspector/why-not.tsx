@@ -8,6 +8,7 @@ import { hasSlot } from '../../../protocol/task-slot.ts';
 import { perform } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
+import { well } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useRemedies } from '../../state/findings.ts';
 import { taskWithId } from '../../state/rows.ts';
@@ -81,10 +82,10 @@ function resultText({ result, machine: chosen, seconds, error }: TriedChange, { 
 
 function Change({ change, fit }: { change: TriedChange; fit: Fit }) {
   return (
-    <div className="mt-2 rounded-card border border-line bg-stage px-3 py-2">
+    <div className={`mt-2 ${well} px-3 py-2`}>
       <p className="font-semibold">{change.words}</p>
       {change.commands.map((command) => (
-        <p key={command} translate="no" className="mt-1 pl-3 -indent-3 font-mono text-caption text-t2 select-text">
+        <p key={command} translate="no" className="mt-1 pl-3 -indent-3 font-mono text-small text-t2 select-text">
           {command}
         </p>
       ))}

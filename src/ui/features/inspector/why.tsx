@@ -7,6 +7,7 @@ import { findingsAbout, type Inspected } from '../../../diagnosis/why/inspected.
 import type { Question } from '../../../diagnosis/why/questions/questions.ts';
 import { mergeChains, walkCauses, withDecision } from '../../../diagnosis/why/why-chain.ts';
 import { type EventId, isKind, type TraceEvent } from '../../../protocol/events.ts';
+import { well } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { RuleLine } from '../../narration/rule-line.tsx';
@@ -67,10 +68,7 @@ export function QuestionList({ name, questions, onAsk, previewsFirst = false }: 
   const { snapshot, events } = useCluster.getState();
   const names = namesOf(snapshot, events.list);
   return (
-    <section
-      aria-label={name}
-      className="mt-3 divide-y divide-line overflow-hidden rounded-card border border-line bg-stage"
-    >
+    <section aria-label={name} className={`mt-3 divide-y divide-line overflow-hidden ${well}`}>
       {questions.map(({ question, event, isProblem }, index) => (
         <button
           key={question}

@@ -7,6 +7,7 @@ import { i18n } from '#i18n';
 import { POINTS } from '../../../course/grading/score.ts';
 import { isIncident, STEPS } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
+import { well } from '../../components/surfaces.ts';
 import { useRunningHomework } from '../../player/homework/assigned-work.ts';
 import { challengeAt } from '../../player/homework/graded-challenge.ts';
 import { isSettled, standingOf } from '../../player/homework/homework-items.ts';
@@ -35,7 +36,7 @@ export function AssignmentNotes({ homework }: { homework: Homework }): JSX.Eleme
   return (
     <div className="flex-none px-5 wrap-anywhere phone:px-3.5">
       {isFirst && hasOwnText && homework.origin !== null && (
-        <p className="mt-1 text-caption text-t2">{originText(homework)}</p>
+        <p className="mt-1 text-small text-t2">{originText(homework)}</p>
       )}
       <StorageAlert homework={homework} />
     </div>
@@ -74,7 +75,7 @@ export function ItemEnd({ homework }: { homework: Homework }): JSX.Element {
   const { items, isComplete } = standingOf(homework);
   const item = items.find((one) => one.id === id);
   return (
-    <div className="space-y-2 rounded-card border border-line bg-stage p-3">
+    <div className={`space-y-2 ${well} p-3`}>
       {item && <p className="font-bold">{pointsText(item.grade)}</p>}
       {!homework.isOnPlatform && (
         <p className="text-lens">

@@ -5,6 +5,7 @@ import { RotateCcw } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
+import { dangerNote } from '../../components/surfaces.ts';
 import { type ChallengeNotice as Notice, useChallenge } from '../../player/homework/graded-challenge.ts';
 import { beginStepAgain } from '../../player/play/lesson-state.ts';
 import { stepOf, useLesson } from '../../player/store/lesson-store.ts';
@@ -20,7 +21,7 @@ export function ChallengeNotice({ className }: { className: string }): JSX.Eleme
     <div role="status" className={`flex-none text-small wrap-anywhere ${className}`}>
       {isChecking && <p className="mt-1.5 text-t2">{t`Checking your solution by replaying it…`}</p>}
       {notice && !isChecking && (
-        <div data-obstacle="" className="mt-1.5 space-y-1 rounded-control bg-danger-soft px-2.5 py-1.5">
+        <div data-obstacle="" className={`mt-1.5 space-y-1 ${dangerNote}`}>
           <Reason notice={notice} />
           <Button
             data-destructive

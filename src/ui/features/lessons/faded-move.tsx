@@ -4,6 +4,8 @@ import { CornerDownLeft, SquareTerminal } from 'lucide-react';
 import { type FormEvent, type JSX, type ReactNode, useId, useState } from 'react';
 import { type FadedCommand, wrongGaps } from '../../../course/steps/fading.ts';
 import { Button } from '../../components/button.tsx';
+import { fieldClass } from '../../components/control-classes.ts';
+import { well } from '../../components/surfaces.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { showTerminal } from '../../state/dock.ts';
 import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
@@ -15,7 +17,7 @@ interface FadedProps {
   onReveal: () => void;
 }
 
-const card = 'space-y-1.5 rounded-control border border-dashed border-line2 bg-stage px-2.5 py-1.5';
+const card = `${well} space-y-1.5 px-3 py-2`;
 
 /** A wrong word is not run, because it could be `rm` in place of `ps`. */
 export function GapCommand({
@@ -60,7 +62,7 @@ export function GapCommand({
                 setFilled({ ...filled, [index]: target.value });
                 setWrong(wrong.filter((other) => other !== index));
               }}
-              className={`h-6 rounded-[3px] border border-line2 bg-card px-1 aria-invalid:border-danger aria-invalid:bg-danger-soft phone:h-11 phone:text-[16px] ${isOption ? 'w-[16ch]' : 'w-[10ch]'}`}
+              className={`${fieldClass} h-6 bg-card! px-1! phone:h-11 phone:text-[16px] ${isOption ? 'w-[16ch]' : 'w-[10ch]'}`}
             />
           );
         })}

@@ -8,6 +8,7 @@ import { isIncident } from '../../../course/incidents/incident.ts';
 import { wrongGuessCost } from '../../../course/incidents/points.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { dialogFooter } from '../../components/surfaces.ts';
 import { nameCause, showCause } from '../../player/play/incident-state.ts';
 import { useIncident } from '../../player/play/incident-store.ts';
 import { nextStep } from '../../player/play/lesson-state.ts';
@@ -78,7 +79,7 @@ function CauseDialog({ incident, onClose }: { incident: Incident; onClose: () =>
             </fieldset>
           ))}
         </div>
-        <div className="sticky bottom-0 -mb-5 mt-3 flex min-h-18 items-center gap-4 border-t border-line bg-card py-3">
+        <div className={`${dialogFooter} mt-3 flex min-h-18 items-center gap-4`}>
           <p role="status" className="min-w-0 flex-1">
             {isRuledOut ? (
               <>

@@ -1,6 +1,7 @@
 /** Says where the learner finds the files that the lesson has replaced. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { accentNote, dangerNote } from '../../components/surfaces.ts';
 import { useKeptFiles } from '../../player/play/learner-files.ts';
 
 const MOST_LISTED = 3;
@@ -11,7 +12,7 @@ export function KeptFilesNotice({ className }: { className: string }): JSX.Eleme
   return (
     <div aria-live="polite" className={`flex-none text-small wrap-anywhere ${className}`}>
       {count > 0 && (
-        <p className="mt-1.5 rounded-control bg-accent-soft px-2.5 py-1.5">
+        <p className={`mt-1.5 ${accentNote}`}>
           {plural(count, { one: 'Your earlier file is kept as:', other: 'Your # earlier files are kept as:' })}{' '}
           <code translate="no" className="block font-mono whitespace-pre-line">
             {moved.slice(0, MOST_LISTED).join('\n')}
@@ -20,7 +21,7 @@ export function KeptFilesNotice({ className }: { className: string }): JSX.Eleme
         </p>
       )}
       {failure !== null && (
-        <p className="mt-1.5 rounded-control bg-danger-soft px-2.5 py-1.5">
+        <p className={`mt-1.5 ${dangerNote}`}>
           {t`Your files could not be carried over: ${failure}. Look for them under Open > My work.`}
         </p>
       )}

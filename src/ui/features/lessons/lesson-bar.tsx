@@ -6,6 +6,7 @@ import type { JSX } from 'react';
 import { plainText } from '../../../course/format/blocks.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { foulText } from '../../../course/format/puzzle-rules.ts';
+import { Button } from '../../components/button.tsx';
 import { nextStep } from '../../player/play/lesson-state.ts';
 import { useObstacle } from '../../player/play/obstacle-store.ts';
 import {
@@ -35,7 +36,7 @@ export default function LessonBar(): JSX.Element {
   const open = (): void => showGuide();
   return (
     <div
-      className={`flex min-h-11 flex-none items-stretch border-y border-line ${obstacle ? 'bg-danger-soft' : mistake ? 'bg-accent-soft' : 'bg-card'}`}
+      className={`mx-2 flex min-h-11 flex-none items-stretch rounded-card shadow-card ${obstacle ? 'bg-danger-soft' : mistake ? 'bg-accent-soft' : 'bg-card'}`}
     >
       <button type="button" onClick={open} className="flex min-w-0 flex-1 items-center gap-2 px-3.5 py-1 text-left">
         <ChevronUp size={16} aria-hidden="true" className="flex-none" />
@@ -53,13 +54,14 @@ export default function LessonBar(): JSX.Element {
       </button>
       {/* The feedback on a prediction must not be skipped. */}
       {isDone && (
-        <button
-          type="button"
+        <Button
+          variant="primary"
+          size="large"
           onClick={step.predict ? open : nextStep}
-          className="flex-none bg-accent px-5 font-semibold text-on-inverse"
+          className="h-auto! rounded-card!"
         >
           {step.predict ? t`See the answer` : t`Next`}
-        </button>
+        </Button>
       )}
     </div>
   );

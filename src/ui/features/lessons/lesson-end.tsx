@@ -39,7 +39,7 @@ export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
       {homework ? (
         <>
           {!isIncident(lesson) && <HelpUsed />}
-          <Button onClick={() => enterStep(lesson.steps.length - 1)}>{t`Back`}</Button>
+          <Button variant="quiet" onClick={() => enterStep(lesson.steps.length - 1)}>{t`Back`}</Button>
         </>
       ) : (
         <CourseEnd lesson={lesson} />
@@ -71,7 +71,7 @@ function CourseEnd({ lesson }: { lesson: Lesson }): JSX.Element {
           <Button variant={isPassed ? 'default' : 'primary'} onClick={() => openLesson(lesson.id)}>{t`Retry`}</Button>
         )}
         {!isIncident(lesson) && <ReviewButton />}
-        <Button onClick={() => enterStep(lesson.steps.length - 1)}>{t`Back`}</Button>
+        <Button variant="quiet" onClick={() => enterStep(lesson.steps.length - 1)}>{t`Back`}</Button>
         <Button onClick={() => openDialog('lessons')}>{t`All lessons`}</Button>
         {!isTest && (
           <Button

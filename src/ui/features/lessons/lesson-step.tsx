@@ -7,6 +7,7 @@ import type { Block } from '../../../course/format/blocks.ts';
 import { blocksOf, type Goal, type Step } from '../../../course/format/lesson.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
+import { accentNote } from '../../components/surfaces.ts';
 import { isDiagnosing } from '../../player/play/incident-state.ts';
 import { placeOf } from '../../player/play/step-places.ts';
 import { awaitsAnswer, useLesson, visitOf, workOf } from '../../player/store/lesson-store.ts';
@@ -27,7 +28,7 @@ import { Goals } from './step-goals.tsx';
 import { Revealed, StepScroller } from './step-scroller.tsx';
 import { StepWorth } from './test-score.tsx';
 
-export const padding = 'px-5 narrow:px-3.5';
+export const padding = 'px-4 narrow:px-3.5';
 
 export function LessonStep({ step }: { step: Step }): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
@@ -56,7 +57,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   const isInline = useMedia(SCROLLING) || isCrowded;
   return (
     <>
-      <StepScroller className={`space-y-2.5 pt-3 pb-2.5 text-large wrap-anywhere phone:pt-2 ${padding}`}>
+      <StepScroller className={`space-y-2.5 pt-3.5 pb-2.5 text-large wrap-anywhere phone:pt-2 ${padding}`}>
         <h3 ref={heading} tabIndex={-1} className="mb-2 text-title font-bold outline-none">
           {step.title}
         </h3>
@@ -139,5 +140,5 @@ function Messages({ step }: { step: Step }): JSX.Element {
 
 function Message({ isNew, children }: { isNew: boolean; children: ReactNode }): JSX.Element {
   const Box = isNew ? Revealed : 'div';
-  return <Box className="rounded-control bg-accent-soft px-2.5 py-1.5">{children}</Box>;
+  return <Box className={`${accentNote} py-2`}>{children}</Box>;
 }

@@ -6,6 +6,8 @@ import { type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { type Move, moveLabel, withRoles } from '../../../course/format/move.ts';
 import { fadedCommand, formOf } from '../../../course/steps/fading.ts';
 import { Button } from '../../components/button.tsx';
+import { CommandBlockButton } from '../../components/command-block.tsx';
+import { choice } from '../../components/control-classes.ts';
 import { singlePress } from '../../components/single-press.ts';
 import { failureOf, interruptHosts, type Outcome, perform } from '../../player/play/lesson-moves.ts';
 import { outsideStory } from '../../player/play/step-request.ts';
@@ -78,9 +80,10 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
     // On a phone, the terminal would cover the request while the learner types.
     return form === 'typed' && !isPhone ? <TypedCommand {...props} /> : <GapCommand {...props} onRun={run} />;
   }
+  const Control = host === null ? 'button' : CommandBlockButton;
   return (
     <>
-      <button
+      <Control
         ref={button}
         type="button"
         data-move={move.kind}
@@ -90,12 +93,12 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
         {...singlePress}
         onClick={() => void press()}
         aria-label={host === null ? undefined : t`Run on ${host}: ${command}`}
-        className="flex w-full items-start gap-2 rounded-control border border-line2 bg-stage px-2.5 py-1.5 text-left enabled:hover:border-accent enabled:hover:bg-accent-soft disabled:opacity-60 phone:min-h-11 phone:items-center"
+        className={`flex w-full items-start gap-2 px-3 py-[7px] phone:items-center ${host === null ? `${choice} disabled:opacity-60` : ''}`}
       >
         <Icon
           size={14}
           aria-hidden="true"
-          className={`mt-0.5 flex-none phone:mt-0 ${failure ? 'text-danger' : 'text-accent'}`}
+          className={`mt-0.5 flex-none phone:mt-0 ${failure ? 'text-danger' : isDone ? 'text-good' : 'text-accent'}`}
         />
         <span className="grid min-w-0">
           {host === null ? (
@@ -112,7 +115,7 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
             </span>
           )}
         </span>
-      </button>
+      </Control>
       {phase === 'running' && host !== null && blocker !== null && (
         <div className="flex items-center gap-2 text-small text-t2">
           <p role="status" className="min-w-0 flex-1">

@@ -6,6 +6,7 @@ import { type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { foulText } from '../../../course/format/puzzle-rules.ts';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
+import { dangerNote } from '../../components/surfaces.ts';
 import { beginStepAgain } from '../../player/play/lesson-state.ts';
 import { useLesson, visitOf } from '../../player/store/lesson-store.ts';
 
@@ -20,7 +21,7 @@ export function MoveCount({ step, className }: { step: Step; className: string }
   return (
     <div role="status" className={`flex-none pt-1.5 text-small ${className}`}>
       {foul && !isDone ? (
-        <div data-obstacle="" className="space-y-1 rounded-control bg-danger-soft px-2.5 py-1.5">
+        <div data-obstacle="" className={`space-y-1 ${dangerNote}`}>
           <p>{foulText(foul)}</p>
           <Button data-destructive size="small" icon={RotateCcw} {...singlePress} onClick={() => void beginStepAgain()}>
             {t`Restart the step`}

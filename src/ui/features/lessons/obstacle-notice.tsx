@@ -6,6 +6,7 @@ import type { JSX } from 'react';
 import type { Obstacle } from '../../../course/dead-ends/obstacle.ts';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
+import { accentNote, dangerNote } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { restoreCluster } from '../../player/play/lesson-state.ts';
 import { type RestoreReason, useObstacle } from '../../player/play/obstacle-store.ts';
@@ -26,7 +27,7 @@ export function ObstacleNotice({ className }: { className: string }): JSX.Elemen
         <p className="mt-1.5 text-t2">{t`Your cluster differs from the lesson's, so this text may not match it.`}</p>
       )}
       {isCurrent && !obstacle && restored && !isStale && (
-        <p className="mt-1.5 rounded-control bg-accent-soft px-2.5 py-1.5">
+        <p className={`mt-1.5 ${accentNote}`}>
           {reasonText(restored)}{' '}
           {isRestoring ? t`Restoring the cluster…` : t`The cluster was restored to the start of this step.`}
         </p>
@@ -47,7 +48,7 @@ export function ObstacleTitle({ isCertain }: Pick<Obstacle, 'isCertain'>): JSX.E
 function Warning({ obstacle: { isCertain, symptoms, remedy } }: { obstacle: Obstacle }): JSX.Element {
   const showsRemedy = !useLesson(hidesRemedies);
   return (
-    <div data-obstacle="" className="mt-1.5 space-y-1 rounded-control bg-danger-soft px-2.5 py-1.5">
+    <div data-obstacle="" className={`mt-1.5 space-y-1 ${dangerNote}`}>
       <ObstacleTitle isCertain={isCertain} />
       <p>
         <WithCode text={[...symptoms, ...(showsRemedy && remedy ? [remedy] : [])].join(' ')} />

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
+import { well } from '../../components/surfaces.ts';
 import { continueLesson } from '../../player/play/open-lesson.ts';
 import { pathOf } from '../../player/store/course.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
@@ -18,7 +19,7 @@ export function PathEnd({ lessonId }: { lessonId: string }): JSX.Element | null 
   const next = lessonAfter(lessonId, path.lessons, progress);
   const title = next?.title ?? '';
   return (
-    <div className="space-y-2 rounded-card border border-line bg-stage p-3">
+    <div className={`space-y-2 ${well} p-3`}>
       <PathProgress path={path} progress={progress} />
       {done === total && <p className="font-[650]">{completionText(path, progress)}</p>}
       {next && (

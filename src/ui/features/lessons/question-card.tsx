@@ -7,7 +7,9 @@ import { type Prediction, rightAnswers } from '../../../course/format/lesson.ts'
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { isRight } from '../../../course/grading/score.ts';
 import { Button } from '../../components/button.tsx';
+import { choice } from '../../components/control-classes.ts';
 import { singlePress } from '../../components/single-press.ts';
+import { well } from '../../components/surfaces.ts';
 import { InlineText, LessonText } from '../../player/text/lesson-text.tsx';
 
 export interface QuestionCardProps {
@@ -35,10 +37,10 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
       {...singlePress}
       data-asking={isOpen || undefined}
       aria-labelledby={question}
-      className="min-w-0 space-y-1.5 rounded-card border border-line bg-stage px-3 pt-2 pb-2.5"
+      className={`${well} min-w-0 space-y-1.5 px-3 pt-2 pb-3`}
     >
       <p id={question} className="text-lens font-semibold">
-        <span className="block text-small text-accent">
+        <span className="block text-small font-medium text-t3">
           {hasSeveral ? `${label} · ${t`Choose all that apply`}` : label}
         </span>{' '}
         <InlineText text={predict.question} />
@@ -47,8 +49,8 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
         const [isChosen, isCorrect] = [(answer ?? ticked).includes(index), rights.includes(index)];
         if (!isOpen && !isChosen && !(isJudged && isCorrect)) return null;
         const [Box, Verdict] = [isChosen ? SquareCheck : Square, isCorrect ? CircleCheck : CircleX];
-        const marked = isJudged && !isCorrect ? 'border-danger bg-danger-soft' : 'border-accent bg-accent-soft';
-        const look = isOpen && !isChosen ? 'border-line2 hover:border-accent hover:bg-accent-soft' : marked;
+        const marked = isJudged && !isCorrect ? 'bg-danger-soft' : 'bg-accent-soft';
+        const look = isOpen && !isChosen ? choice : `w-full rounded-control text-left phone:min-h-11 ${marked}`;
         return (
           <button
             key={index}
@@ -57,7 +59,7 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
             aria-pressed={isChosen}
             aria-disabled={!isOpen}
             onClick={() => isOpen && choose(index)}
-            className={`flex w-full items-center gap-2 rounded-control border px-2.5 py-[5px] text-left text-body phone:min-h-11 ${look} ${isOpen ? '' : 'cursor-default'}`}
+            className={`flex items-center gap-2 px-2.5 py-1.5 text-body ${look} ${isOpen ? '' : 'cursor-default'}`}
           >
             {hasSeveral && <Box size={16} aria-hidden="true" className="flex-none text-t2" />}
             <span className="min-w-0 flex-1">

@@ -37,9 +37,15 @@ export function StepFooter({ step, className }: { step: Step; className: string 
   const buttons = (
     <div
       data-busy={isBusy || undefined}
-      className={`flex flex-none flex-wrap items-center gap-1.5 py-2.5 phone:gap-1 phone:py-1.5 scrolling:py-1 ${className}`}
+      className={`flex flex-none flex-wrap items-center gap-1.5 pt-2 pb-3 phone:gap-1 phone:py-1.5 scrolling:py-1 ${className}`}
     >
-      <Button ref={back} disabled={stepIndex === 0 || isBusy} onClick={() => enterStep(stepIndex - 1)}>
+      <Button
+        ref={back}
+        variant="quiet"
+        className="-ml-1"
+        disabled={stepIndex === 0 || isBusy}
+        onClick={() => enterStep(stepIndex - 1)}
+      >
         {t`Back`}
       </Button>
       {offersHelp && <HelpButtons isBusy={isBusy || isChecking} solution={solution} />}
@@ -51,10 +57,11 @@ export function StepFooter({ step, className }: { step: Step; className: string 
       <Button
         ref={next}
         variant="primary"
+        size="large"
         shortcut="PageDown"
         disabled={!isReady}
         onClick={nextStep}
-        className="ml-auto max-w-22 grow"
+        className="ml-auto max-w-20 grow scrolling:h-8"
       >
         {isLast ? t`Finish` : t`Next`}
       </Button>

@@ -24,7 +24,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
   return (
     <>
       <div className="-mr-1 flex min-h-6 items-center phone:hidden">
-        <p id={title} className="flex-1 text-small font-semibold text-accent">{t`Goals`}</p>
+        <p id={title} className="flex-1 text-small font-semibold text-t3">{t`Goals`}</p>
         <GoalControls />
       </div>
       <ul aria-labelledby={title} className="space-y-1 text-lens">
@@ -38,7 +38,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
           // A puzzle's goals are met in turn, and its picture needs the room.
           const saw = !isDone && (!isPuzzle || index === watched.goals.indexOf(false)) && note;
           const Icon = isFailed ? CircleX : isMet ? CircleCheck : isPending ? CircleDashed : Circle;
-          const color = isFailed ? 'text-danger' : isMet ? 'text-accent' : 'text-t3';
+          const color = isFailed ? 'text-danger' : isMet ? 'text-good' : 'text-t3';
           return (
             <li key={index} className="flex gap-2">
               <Icon size={18} aria-hidden="true" className={`mt-px flex-none ${color}`} />

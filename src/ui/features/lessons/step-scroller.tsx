@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { ChevronDown } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
+import { Button } from '../../components/button.tsx';
 import { SCROLLING } from '../../state/breakpoints.ts';
 
 /** Less hidden content than this, in pixels, is only padding. */
@@ -37,16 +38,17 @@ export function StepScroller({ className, children }: { className: string; child
         <div className={className}>{children}</div>
       </div>
       {hasMore && (
-        <div className="flex flex-none justify-center border-t border-dashed border-line2">
-          <button
-            type="button"
+        <div className="flex flex-none justify-center">
+          <Button
+            variant="inviting"
+            size="small"
+            icon={ChevronDown}
             tabIndex={-1}
             onClick={pageDown}
-            className="flex h-6 items-center gap-1 rounded-b-card bg-inverse pr-2 pl-3 text-small font-semibold text-on-inverse"
+            className="phone:min-h-6!"
           >
             {t`Read on`}
-            <ChevronDown size={14} aria-hidden="true" />
-          </button>
+          </Button>
         </div>
       )}
     </div>

@@ -13,11 +13,11 @@ export function StepStrip({ lesson }: { lesson: Lesson }): JSX.Element {
   const barOf = (index: number): string => {
     const isEarned = index <= reached && !skipped.includes(index);
     const colour = !isEarned ? 'bg-line' : index <= stepIndex ? 'bg-accent' : 'bg-accent/40';
-    return `block h-1 flex-1 rounded-full ${colour}`;
+    return `block h-[5px] flex-1 rounded-full ${colour}`;
   };
   if (isFixed)
     return (
-      <div aria-hidden="true" data-progress="" className="mx-5 flex flex-none gap-1 narrow:mx-3.5">
+      <div aria-hidden="true" data-progress="" className="mx-4 flex flex-none gap-1 narrow:mx-3.5">
         {[...lesson.steps.keys()].map((index) => (
           <span key={index} className={barOf(index)} />
         ))}
@@ -31,7 +31,7 @@ export function StepStrip({ lesson }: { lesson: Lesson }): JSX.Element {
       data-progress=""
       data-own-arrows=""
       onKeyDown={moveFocus}
-      className="relative z-1 mx-4.5 -mt-1.5 -mb-3.5 flex flex-none narrow:mx-3"
+      className="relative z-1 mx-3.5 -mt-1.5 -mb-3.5 flex flex-none narrow:mx-3"
     >
       {lesson.steps.map(({ title }, index) => {
         const number = index + 1;

@@ -6,6 +6,7 @@ import type { JSX } from 'react';
 import { i18n } from '#i18n';
 import type { Lesson, Step } from '../../../course/format/lesson.ts';
 import { helpIn, POINTS, pointsOf, scoreOf, worthOf } from '../../../course/grading/score.ts';
+import { well } from '../../components/surfaces.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
 
 const numberText = (value: number): string => value.toLocaleString(i18n.locale);
@@ -38,7 +39,7 @@ export function TestScore({ lesson, pass }: { lesson: Lesson; pass: number }): J
     isDone && !isPassed && t`The test still counts as done.`,
   ];
   return (
-    <div className="space-y-1.5 rounded-card border border-line bg-stage px-3 py-2">
+    <div className={`space-y-1.5 ${well} px-3 py-2`}>
       <p className="text-lens">
         <b className="block text-large">{t`Points: ${points} of ${total} (${percent}%)`}</b>{' '}
         {notes.filter(Boolean).join(' ')}

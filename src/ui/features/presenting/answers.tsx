@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import type { JSX } from 'react';
 import { type Prediction, rightAnswers } from '../../../course/format/lesson.ts';
+import { card } from '../../components/surfaces.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 
 export const letterOf = (index: number): string => String.fromCharCode(65 + index);
@@ -19,7 +20,7 @@ export function OpenQuestion({ predict, className }: { predict: Prediction; clas
       </p>
       <ol aria-label={t`Answers`} className={`grid gap-[0.4em] text-[0.9em] ${className}`}>
         {[...predict.answers.entries()].map(([index, answer]) => (
-          <li key={index} className="flex items-center gap-[0.4em] rounded-card border border-line2 p-[0.3em]">
+          <li key={index} className={`${card} flex items-center gap-[0.4em] p-[0.3em]`}>
             <span className={`${BADGE} bg-inverse text-on-inverse`}>{letterOf(index)}</span>{' '}
             <span className="min-w-0">
               <InlineText text={answer} />

@@ -4,16 +4,18 @@ import { Download } from 'lucide-react';
 import type { JSX } from 'react';
 import { talkOfScene } from '../../../course/talks/talk.ts';
 import { Button } from '../../components/button.tsx';
+import { listRow } from '../../components/control-classes.ts';
 import { downloadText } from '../../components/download.ts';
+import { well } from '../../components/surfaces.ts';
 import { sceneSource, sceneSummaries, sceneWithId, shippedTalks, talkSource } from './catalogue.ts';
 import { beginTalk, startPresenting } from './presenter-state.ts';
 
 export function PresenterSection(): JSX.Element {
   return (
     <section aria-labelledby="presenting">
-      <h3 id="presenting" className="mb-1 font-[650]">{t`Talks and scenes`}</h3>
+      <h3 id="presenting" className="mb-1 text-large font-bold">{t`Talks and scenes`}</h3>
       <p className="mb-2 text-t2">{t`Page Down asks the class a question, plays the step and shows the answer. To write your own, download one and edit it.`}</p>
-      <ul aria-label={t`Talks`} className="mb-2 border-t border-line">
+      <ul aria-label={t`Talks`} className={`${well} mb-2 p-1`}>
         {shippedTalks().map((talk) => (
           <Entry
             key={talk.id}
@@ -25,7 +27,7 @@ export function PresenterSection(): JSX.Element {
         ))}
       </ul>
       <Button className="mb-2" onClick={startPresenting}>{t`Present to a class`}</Button>
-      <ul aria-label={t`Scenes`} className="border-t border-line">
+      <ul aria-label={t`Scenes`} className={`${well} p-1`}>
         {sceneSummaries.map(({ id, title }) => (
           <Entry
             key={id}
@@ -50,12 +52,8 @@ interface EntryProps {
 
 function Entry({ title, about, file, source, onOpen }: EntryProps): JSX.Element {
   return (
-    <li className="flex items-center gap-1 border-b border-line">
-      <button
-        type="button"
-        onClick={onOpen}
-        className="min-w-0 flex-1 px-3 py-1 text-left hover:bg-raise phone:min-h-11"
-      >
+    <li className="flex items-center gap-1 pr-1">
+      <button type="button" onClick={onOpen} className={`${listRow} min-w-0 flex-1 px-2 py-1`}>
         <span className="block font-semibold">{title}</span>
         {about && <span className="block text-small text-t2">{about}</span>}
       </button>

@@ -18,7 +18,7 @@ import { prepareWindow, SpeakerNotes } from './speaker-notes.tsx';
 import { Spotlight } from './spotlight.tsx';
 
 /** The bar floats over the header of presentation mode, which has room for it. Otherwise it is the last row of the page. */
-const FLOATING = 'md:fixed md:top-0 md:right-12 md:z-20 md:rounded-card md:border md:py-[3px]';
+const FLOATING = 'md:fixed md:top-0 md:right-12 md:z-20';
 
 const isEmbedded = embeddedIn(location.search) !== null;
 
@@ -39,7 +39,7 @@ export default function Presenter(): JSX.Element {
       <aside
         aria-label={t`Presenter`}
         aria-busy={isBusy(state)}
-        className={`flex flex-none flex-wrap items-center justify-end gap-1.5 border-t border-line2 bg-card p-1 ${floats ? FLOATING : ''}`}
+        className={`flex flex-none flex-wrap items-center justify-end gap-1.5 rounded-card bg-stage p-1 ${floats ? FLOATING : ''}`}
       >
         {!talk && failure && <Alert message={failure} className="max-w-64 truncate px-2 text-danger" />}
         <Menu variant={talk ? 'quiet' : 'primary'} sections={() => destinations(state)}>
@@ -67,7 +67,6 @@ export default function Presenter(): JSX.Element {
               aria-label={t`Previous step`}
               shortcut="PageUp"
               aria-disabled={!hasStep('back')}
-              className="aria-disabled:opacity-45"
               onClick={() => click('back')}
             />
             <Button
@@ -75,7 +74,6 @@ export default function Presenter(): JSX.Element {
               aria-label={t`Next step`}
               shortcut="PageDown"
               aria-disabled={!hasStep('next')}
-              className="aria-disabled:opacity-45"
               onClick={() => click('next')}
             />
           </>

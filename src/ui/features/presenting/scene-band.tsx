@@ -74,7 +74,7 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
       aria-label={t`Scene`}
       data-rehearsed={isFree ? undefined : true}
       data-following={followed ? true : undefined}
-      className="@container flex-none border-b border-line"
+      className="@container flex-none"
     >
       <div className="flex h-[112px] flex-col @max-[640px]:h-[164px]">{content()}</div>
     </section>

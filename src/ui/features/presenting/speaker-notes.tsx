@@ -6,6 +6,7 @@ import { blocksOf } from '../../../course/format/lesson.ts';
 import { type Position, questionAt, type Talk } from '../../../course/talks/talk.ts';
 import { click, onClickerKey } from '../../actions/clicker.ts';
 import { Button } from '../../components/button.tsx';
+import { listRow } from '../../components/control-classes.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { RightAnswer } from './answers.tsx';
 import { destinations } from './destinations.ts';
@@ -49,7 +50,7 @@ export function SpeakerNotes(): JSX.Element {
               type="button"
               aria-current={checked ? 'true' : undefined}
               onClick={onAction}
-              className="flex w-full justify-between gap-2 border-b border-line px-2 py-2 text-left hover:bg-raise aria-[current]:font-[650]"
+              className={`${listRow} flex w-full justify-between gap-2 p-2 aria-[current]:bg-accent-soft aria-[current]:font-[650]`}
             >
               {label} <span className="font-mono text-t3">{shortcut}</span>
             </button>

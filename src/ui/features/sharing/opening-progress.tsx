@@ -5,6 +5,8 @@ import type { JSX } from 'react';
 import { createPortal } from 'react-dom';
 import type { OpeningWorld } from '../../../protocol/worker-messages.ts';
 import { Button } from '../../components/button.tsx';
+import { ProgressBar } from '../../components/progress-bar.tsx';
+import { floatingCard } from '../../components/surfaces.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useDialog } from '../../state/dialog.ts';
@@ -33,7 +35,7 @@ export function OpeningProgress(): JSX.Element | null {
       <section
         data-opening
         aria-label={titles[opening.from]}
-        className="fixed inset-x-0 top-0 z-30 mx-auto mt-16 w-80 max-w-[calc(100vw-24px)] rounded-card border border-line2 bg-card p-4 shadow-overlay"
+        className={`fixed inset-x-0 top-0 z-30 mx-auto mt-16 w-80 max-w-[calc(100vw-24px)] ${floatingCard} p-4`}
       >
         <OpeningBar opening={opening} />
         {opening.from !== 'start' && <p className="mt-2 text-small text-t2 tabular-nums">{stageOf(opening)}</p>}
@@ -74,16 +76,7 @@ export function OpeningBar({ opening }: { opening: OpeningWorld }): JSX.Element 
       <p className="mb-2">
         {title} <span className="float-right font-mono">{percent} %</span>
       </p>
-      <div
-        role="progressbar"
-        aria-label={title}
-        aria-valuenow={percent}
-        aria-valuemin={0}
-        aria-valuemax={100}
-        className="h-1 bg-raise"
-      >
-        <div className="h-1 bg-accent" style={{ width: `${percent}%` }} />
-      </div>
+      <ProgressBar aria-label={title} value={percent} max={100} />
     </>
   );
 }

@@ -8,6 +8,7 @@ import { Alert } from '../../components/alert.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { LinkLine } from '../../components/link-line.tsx';
 import { QrFigure } from '../../components/qr-figure.tsx';
+import { dangerNote } from '../../components/surfaces.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -64,7 +65,7 @@ function MomentDialog() {
   if (!failure && shared === null) return null;
   return (
     <Dialog title={failure ? t`The cluster could not be opened` : t`Share`} onClose={close} width="w-[620px]">
-      <Alert message={failure} className="mb-4 border-l-2 border-danger pl-3 font-semibold" />
+      <Alert message={failure} className={`${dangerNote} mb-4 font-semibold`} />
       {failure && (
         <p className="text-t2">
           {whichCluster} {t`Close this dialog to use it, or to choose a file with Open.`}

@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import type { SharedItem } from '../../../protocol/import.ts';
 import { Checkbox } from '../../components/fields.tsx';
 import { NameList, type NameRow } from '../../components/name-list.tsx';
+import { well } from '../../components/surfaces.ts';
 
 interface Props {
   contents: readonly SharedItem[];
@@ -31,7 +32,7 @@ export function SharedContents({ contents, hasPlaceholders, onChange }: Props): 
     [t`Left out`, named('left-out')],
   ];
   return (
-    <div className="mb-3 rounded-card border border-line2 p-3">
+    <div className={`${well} mb-3 p-3`}>
       <Checkbox className="gap-2 font-[650] phone:min-h-11" checked={hasPlaceholders} onChange={onChange} isNeutral>
         {t`Replace private values with placeholders`}
       </Checkbox>

@@ -4,7 +4,9 @@ import { Check, Pencil, Play, Save, Square } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import type { Part } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
+import { CommandBlock } from '../../components/command-block.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
+import { well } from '../../components/surfaces.ts';
 import { correctPart, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { PartEditor } from './part-editor.tsx';
@@ -25,12 +27,12 @@ export function PartCard({ part }: { part: Part }): JSX.Element {
       {isEditing ? (
         <PartEditor part={part} onClose={() => setEditing(false)} />
       ) : part.kind === 'output' ? (
-        <div className="flex items-start border-l-2 border-line pl-2.5 text-t2">
+        <div className={`${well} flex items-start pl-2.5 text-t2`}>
           <pre
             translate="no"
             // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
             tabIndex={0}
-            className="max-h-56 min-w-0 flex-1 overflow-auto py-1 font-mono text-caption"
+            className="max-h-56 min-w-0 flex-1 overflow-auto py-1 font-mono text-small"
           >
             {part.text}
           </pre>
@@ -65,8 +67,8 @@ function ActiveCard({ part, onEdit }: { part: Part; onEdit(): void }): JSX.Eleme
     else void runPart(part);
   };
   return (
-    <div className="rounded-card border border-line2 bg-stage">
-      <div className="flex items-center gap-1 p-1 select-none">
+    <div className={`${well} p-1`}>
+      <div className="flex items-center gap-1 pb-1 select-none">
         {isFile && path && (
           <b translate="no" className="min-w-0 pl-1.5 font-mono wrap-anywhere">
             {path}
@@ -80,10 +82,10 @@ function ActiveCard({ part, onEdit }: { part: Part; onEdit(): void }): JSX.Eleme
         >
           <span className="truncate">{t`on ${host}`}</span>
         </Menu>
-        {isDone && <Check role="img" aria-label={t`Done`} size={16} className="flex-none text-accent" />}
+        {isDone && <Check role="img" aria-label={t`Done`} size={16} className="flex-none text-good" />}
         <EditButton onClick={onEdit} />
         <Button
-          variant={isOver || isRunning ? 'default' : 'primary'}
+          variant={isOver || isRunning ? 'default' : 'inviting'}
           icon={isRunning ? Square : isFile ? Save : Play}
           className="h-7! min-w-19"
           // The second click of a double click would stop the command, or run it again.
@@ -92,25 +94,27 @@ function ActiveCard({ part, onEdit }: { part: Part; onEdit(): void }): JSX.Eleme
           {isRunning ? t`Stop` : isFile ? t`Save` : t`Run`}
         </Button>
       </div>
-      <pre
-        translate="no"
-        tabIndex={isFile ? 0 : undefined}
-        className={`px-2.5 pb-2 font-mono ${isFile ? 'max-h-80 overflow-auto' : 'whitespace-pre-wrap'}`}
-      >
-        {[...pieces.entries()].map(([index, piece]) =>
-          typeof piece === 'string' ? (
-            piece
-          ) : (
-            <ValueButton key={index} piece={piece} onClick={() => setEditedKey(piece.key)} />
-          ),
-        )}
-      </pre>
-      <div className="grid grid-cols-1 gap-1.5 px-2.5 pb-2 empty:hidden">
+      <CommandBlock>
+        <pre
+          translate="no"
+          tabIndex={isFile ? 0 : undefined}
+          className={`px-2.5 py-1.5 font-mono ${isFile ? 'max-h-80 overflow-auto' : 'whitespace-pre-wrap'}`}
+        >
+          {[...pieces.entries()].map(([index, piece]) =>
+            typeof piece === 'string' ? (
+              piece
+            ) : (
+              <ValueButton key={index} piece={piece} onClick={() => setEditedKey(piece.key)} />
+            ),
+          )}
+        </pre>
+      </CommandBlock>
+      <div className="grid grid-cols-1 gap-1.5 px-1.5 pt-1.5 pb-1 empty:hidden">
         {edited ? (
           <ValueForm key={edited.key} piece={edited} onClose={() => setEditedKey(null)} />
         ) : (
           values.some(({ value }) => value !== null) && (
-            <p className="text-caption text-t2">{t`Underlined values are filled in for your swarm. Click one to change it.`}</p>
+            <p className="text-small text-t2">{t`Underlined values are filled in for your swarm. Click one to change it.`}</p>
           )
         )}
         <PartNotes part={part} trouble={trouble} onEdit={onEdit} />

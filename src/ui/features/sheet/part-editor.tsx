@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useEffect, useRef, useState } from 'react';
 import type { Part } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
-import { lineField } from '../../player/controls/editor-fields.tsx';
+import { fieldClass, lineField } from '../../components/control-classes.ts';
 import { correctPart, useSheet } from '../../player/sheet/sheet-store.ts';
 
 const KINDS: Record<Part['kind'], string> = {
@@ -31,7 +31,7 @@ export function PartEditor({ part, onClose }: { part: Part; onClose(): void }): 
     <form
       ref={form}
       onSubmit={submit}
-      className="flex flex-wrap justify-end gap-1.5 rounded-card border border-accent p-2"
+      className="flex flex-wrap justify-end gap-1.5 rounded-control bg-accent-soft p-2"
     >
       <select
         aria-label={t`Kind of block`}
@@ -67,7 +67,7 @@ export function PartEditor({ part, onClose }: { part: Part; onClose(): void }): 
         rows={Math.min(14, text.split('\n').length + 2)}
         value={text}
         onChange={({ target }) => setDraft({ ...draft, text: target.value })}
-        className="w-full rounded-control border border-line2 bg-stage p-2 font-mono"
+        className={`${fieldClass} w-full py-2 font-mono`}
       />
       {isCorrected && <Button size="small" className="mr-auto" onClick={restore}>{t`As in the sheet`}</Button>}
       <Button size="small" variant="quiet" onClick={onClose}>{t`Cancel`}</Button>

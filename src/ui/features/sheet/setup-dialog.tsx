@@ -6,11 +6,12 @@ import { exampleProjects } from '../../../content/examples/example-files.ts';
 import type { Setup } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
 import type { ChosenFile } from '../../components/chosen-files.ts';
+import { lineField } from '../../components/control-classes.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { FileButton } from '../../components/file-button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { readFiles } from '../../components/read-files.ts';
-import { Labelled, lineField } from '../../player/controls/editor-fields.tsx';
+import { Labelled } from '../../player/controls/editor-fields.tsx';
 import { Failure } from '../../player/controls/file-controls.tsx';
 import type { SavedSheet } from '../../player/sheet/saved-sheet.ts';
 import { restartSheet } from '../../player/sheet/sheet-activity.ts';
@@ -99,7 +100,7 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
               autoCapitalize="off"
               spellCheck={false}
               onChange={({ target }) => setNames(target.value)}
-              className={`${lineField} w-full font-mono disabled:bg-raise`}
+              className={`${lineField} w-full font-mono`}
             />
           )}
         </Labelled>

@@ -6,12 +6,5 @@ import { Button } from '../../components/button.tsx';
 import { showGuide } from '../../state/dock.ts';
 
 export function SheetBar(): JSX.Element {
-  const open = (): void => showGuide();
-  return (
-    <Button
-      icon={ChevronUp}
-      className="w-full rounded-none! border-x-0 font-semibold"
-      onClick={open}
-    >{t`Back to the sheet`}</Button>
-  );
+  return <Button icon={ChevronUp} className="mx-2 font-semibold" onClick={showGuide}>{t`Back to the sheet`}</Button>;
 }

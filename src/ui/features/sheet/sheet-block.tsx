@@ -21,7 +21,7 @@ function Block({ block }: { block: SheetBlock }): JSX.Element {
       return (
         <h3
           tabIndex={-1}
-          className={`font-bold outline-none ${block.depth <= 2 ? 'text-large' : ''} ${block.depth === 0 ? 'mt-6 border-t-2 border-line2 pt-3' : 'pt-2'}`}
+          className={`font-bold outline-none ${block.depth <= 2 ? 'text-large' : ''} ${block.depth === 0 ? 'mt-6 border-t border-line pt-3' : 'pt-2'}`}
         >
           {block.text}
         </h3>
@@ -34,7 +34,7 @@ function Block({ block }: { block: SheetBlock }): JSX.Element {
       );
     case 'quote':
       return (
-        <blockquote className="space-y-2 border-l-[3px] border-line2 pl-2.5">
+        <blockquote className="space-y-2 border-l-[3px] border-line pl-2.5">
           <Blocks blocks={block.blocks} />
         </blockquote>
       );

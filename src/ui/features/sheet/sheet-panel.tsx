@@ -27,9 +27,9 @@ interface Props {
   onDraft(source: string): Promise<void>;
 }
 
-export function SheetPanel(props: Props): JSX.Element {
+export function SheetPanel(props: Props): JSX.Element | null {
   const open = useSheet((state) => state.open);
-  return open ? <OpenSheet {...open} {...props} /> : <p role="status" className="px-5 py-3 text-t2">{t`Loading`}</p>;
+  return open && <OpenSheet {...open} {...props} />;
 }
 
 /** Brings a block's remedies into sight, unless the reader has gone elsewhere. */
@@ -93,10 +93,10 @@ function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & Open): JSX.Eleme
   const host = saved.address && new URL(saved.address).host;
   return (
     <section aria-label={t`Lab sheet`} className="flex min-h-0 flex-1 flex-col">
-      <header className="flex flex-none items-center border-b border-line py-1 pr-2 pl-4 phone:py-0">
+      <header className="flex flex-none items-center pt-1.5 pb-1 pr-2 pl-4 phone:py-0">
         <div className="min-w-0 flex-1 text-small">
           <h2 className="truncate font-semibold">{titleOf(sheet)}</h2>
-          {host && <p className="truncate text-caption text-t2">{t`From ${host}`}</p>}
+          {host && <p className="truncate text-small text-t2">{t`From ${host}`}</p>}
         </div>
         {headings.length > 1 && <Menu variant="quiet" size="small" sections={contents}>{t`Contents`}</Menu>}
         <Menu variant="quiet" icon={Ellipsis} aria-label={t`Sheet options`} sections={[{ items: tools }]} />

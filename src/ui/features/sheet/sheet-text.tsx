@@ -4,6 +4,7 @@ import { Play } from 'lucide-react';
 import { createContext, type JSX, useContext, useState } from 'react';
 import { filledText } from '../../../course/sheets/fill-in.ts';
 import type { Part, SheetInline, SheetText } from '../../../course/sheets/sheet.ts';
+import { inlineCode } from '../../components/surfaces.ts';
 import { ownPageAt } from '../../player/sheet/linked-pages.ts';
 import { useSheet } from '../../player/sheet/sheet-store.ts';
 import { LessonText } from '../../player/text/lesson-text.tsx';
@@ -54,7 +55,7 @@ function InlineCommand({ part }: { part: Part }): JSX.Element {
       aria-label={label}
       data-hint={label}
       onClick={run}
-      className="min-h-6 rounded-[3px] bg-raise px-1 text-left font-mono text-[0.88em] hover:bg-accent-soft"
+      className={`${inlineCode} min-h-6 px-1 text-left hover:bg-accent-soft`}
     >
       {command} <Play size={11} aria-hidden="true" className="inline text-accent" fill="currentColor" />
     </button>

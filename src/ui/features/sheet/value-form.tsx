@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button } from '../../components/button.tsx';
+import { lineField } from '../../components/control-classes.ts';
 import { WithCode } from '../../components/with-code.tsx';
-import { lineField } from '../../player/controls/editor-fields.tsx';
 import { setValue, useSheet } from '../../player/sheet/sheet-store.ts';
 import type { Value } from './pieces.ts';
 

@@ -5,16 +5,15 @@ import type { Check } from '../../../course/format/check.ts';
 import { readCheckText } from '../../../course/format/lesson-file.ts';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
 import { Alert } from '../../components/alert.tsx';
+import { fieldClass } from '../../components/control-classes.ts';
 
-export const field = 'w-full rounded-control border border-line2 bg-stage px-2 py-[6px] text-t1 placeholder:text-t3';
-/** A field as high as the button beside it. */
-export const lineField = 'h-8 min-w-0 rounded-control border border-line2 bg-stage px-2 placeholder:text-t3 phone:h-11';
+export const wideField: string = `${fieldClass} w-full py-1.5`;
 
 export function Labelled({ name, children }: { name: string; children: (id: string) => ReactNode }) {
   const id = useId();
   return (
     <div>
-      <label htmlFor={id} className="mb-[2px] block text-caption text-t2">
+      <label htmlFor={id} className="mb-[2px] block text-small text-t2">
         {name}
       </label>
       {children(id)}
@@ -44,7 +43,7 @@ export function CheckField({ check, onChange }: { check: Check; onChange: (check
         value={text}
         onChange={(event) => setText(event.target.value)}
         onBlur={take}
-        className={`${field} mt-1 block font-mono break-all`}
+        className={`${wideField} mt-1 block font-mono break-all`}
       />
       <Alert message={failure} className="mt-1 text-danger" />
     </details>
@@ -58,7 +57,7 @@ interface TextFieldProps extends Omit<ComponentProps<'input'>, 'onChange'> {
 }
 
 export function TextField({ label, isTitle, onChange, ...input }: TextFieldProps): JSX.Element {
-  const props = { maxLength: 200, className: isTitle ? `${field} font-[650]` : field, ...input };
+  const props = { maxLength: 200, className: isTitle ? `${wideField} font-[650]` : wideField, ...input };
   return (
     <Labelled name={label}>
       {(id) => <input id={id} {...props} onChange={({ target }) => onChange(target.value)} />}

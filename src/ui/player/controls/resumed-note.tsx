@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button, CloseButton } from '../../components/button.tsx';
+import { well } from '../../components/surfaces.ts';
 import { forgetResumption, useActivity } from '../../state/activity/activity.ts';
 
 export function ResumedNote(): JSX.Element | null {
@@ -9,7 +10,7 @@ export function ResumedNote(): JSX.Element | null {
   const note = useActivity((state) => state.note);
   if (!startOver && !note) return null;
   return (
-    <div className="mx-3.5 mt-1.5 flex flex-none items-center gap-1 rounded-control bg-raise py-0.5 pl-2 text-small">
+    <div className={`${well} mx-4 mt-1.5 flex flex-none items-center gap-1 py-0.5 pl-2 text-small`}>
       <p role="status" className="min-w-0 flex-1 text-t2">
         {note || t`Your work is as you left it.`}
       </p>

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect } from 'react';
 import { Button } from '../../components/button.tsx';
+import { dangerNote } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { usePlaytest } from './use-playtest.ts';
 
@@ -24,7 +25,7 @@ export function PlaytestReport({ title, file, onGoTo, onPassed }: Props): JSX.El
       <p className="text-t2">{problems ? outcome : t`Playing the solution of “${title}”…`}</p>
       <ul className="empty:hidden">
         {[...(problems ?? []).entries()].map(([index, { line, message }]) => (
-          <li key={index} className="my-1.5 border-l-2 border-danger pl-3">
+          <li key={index} className={`${dangerNote} my-1.5`}>
             <WithCode text={message} />{' '}
             {onGoTo && line !== null && (
               <Button size="small" onClick={() => onGoTo(line)}>{t`Go to line ${line}`}</Button>

@@ -18,7 +18,7 @@ export function HitText({ hit }: { hit: Hit }): JSX.Element {
   const { group, title, language } = headingOf(hit.passage);
   return (
     <>
-      <span className="w-20 flex-none text-caption text-t3 phone:w-full">{group}</span>{' '}
+      <span className="w-20 flex-none text-small text-t3 phone:w-full">{group}</span>{' '}
       <span className="min-w-0 flex-1 wrap-anywhere">
         <span lang={language} translate={hit.passage.command ? 'no' : undefined} className="font-semibold">
           {title}

@@ -1,6 +1,7 @@
 /** A block that is only read: a paragraph, list, table, file, image or figure. Steps and slides share them. */
 import type { ComponentType, JSX } from 'react';
 import type { Block } from '../../../course/format/blocks.ts';
+import { well } from '../../components/surfaces.ts';
 import { Figure } from './figures/figure.tsx';
 import { ManagersFigure } from './figures/managers.tsx';
 import { LessonImage } from './lesson-image.tsx';
@@ -16,7 +17,7 @@ export function ContentBlock({ block }: { block: Block }): JSX.Element | null {
       );
     case 'note':
       return (
-        <p className="border-l-[3px] border-line2 pl-2.5 text-lens text-t2">
+        <p className={`${well} px-3 py-1.5 text-lens text-t2`}>
           <LessonText text={block.text} />
         </p>
       );
@@ -86,7 +87,7 @@ export function Table<Text>({ head, rows, Cell }: TableProps<Text>): JSX.Element
 /** A file or some output. Lines do not wrap, because indentation has meaning in YAML. */
 function Excerpt({ text, file, highlighted }: Extract<Block, { kind: 'code' }>): JSX.Element {
   return (
-    <figure translate="no" className="overflow-hidden rounded-control border border-line bg-stage font-mono text-small">
+    <figure translate="no" className={`${well} overflow-hidden font-mono text-small`}>
       {file && <figcaption className="border-b border-line px-2.5 py-0.5 text-t2">{file}</figcaption>}
       <pre className="overflow-x-auto py-1.5">
         <code className="grid w-max min-w-full">

@@ -2,6 +2,7 @@
 import { Fragment, type JSX, useEffect, useMemo } from 'react';
 import type { Inline, Text } from '../../../course/format/blocks.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
+import { inlineCode } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { namedObject } from '../../state/named-object.ts';
@@ -23,7 +24,7 @@ function Span({ inline }: { inline: Inline }): JSX.Element {
       return <>{inline.text}</>;
     case 'code':
       return (
-        <code translate="no" className="rounded-[3px] bg-raise px-0.5 text-[0.88em]">
+        <code translate="no" className={inlineCode}>
           <Words text={inline.text} />
         </code>
       );

@@ -45,7 +45,7 @@ export function InfoBar({ diagram, emphasis, collapsing, children }: Props): JSX
   return (
     <div
       data-speaker-only
-      className={`flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2 ${isSilent ? 'border-transparent' : 'border-line'} ${followed ? '@max-2xl:hidden' : ''}`}
+      className={`flex min-h-11 flex-none items-center gap-x-3 gap-y-1 px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2 ${isSilent ? '' : 'rounded-card bg-card'} ${followed ? '@max-2xl:hidden' : ''}`}
     >
       {isSilent && <AskedBackends />}
       <FollowButtons entrances={entrances} />

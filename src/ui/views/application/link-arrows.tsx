@@ -176,7 +176,7 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
           style={rectStyle(rect)}
         >
           <span
-            className={`w-full rounded-full text-center font-mono text-caption leading-[18px] ${status === 'off' ? 'line-through' : ''} ${isProblem(status) ? 'bg-danger font-bold text-on-inverse' : 'bg-stage text-t2 group-hover:bg-raise group-aria-pressed:bg-accent group-aria-pressed:text-on-inverse'}`}
+            className={`w-full rounded-full text-center font-mono text-caption leading-[18px] ${status === 'off' ? 'line-through' : ''} ${isProblem(status) ? 'bg-danger font-bold text-on-inverse' : 'bg-card text-t2 group-hover:bg-raise group-aria-pressed:bg-accent group-aria-pressed:text-on-inverse'}`}
           >
             {ports}
           </span>

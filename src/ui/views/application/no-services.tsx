@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import { Button } from '../../components/button.tsx';
+import { card } from '../../components/surfaces.ts';
 import { useHasLesson } from '../../state/activity/activity.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -32,7 +33,7 @@ export function NoServices({ isFiltered }: { isFiltered: boolean }): JSX.Element
           <p className="max-w-[56ch] text-t2">
             {t`This view shows your services, the networks that connect them, and which service calls which. Add a service in the Overview, or run:`}
           </p>
-          <code className="rounded-control bg-card px-3 py-2 font-mono text-small select-all">
+          <code className={`${card} px-3 py-2 font-mono text-small select-all`}>
             docker service create --name web -p 80:80 nginx
           </code>
           {hasScenarios && (

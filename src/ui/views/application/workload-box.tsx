@@ -48,7 +48,7 @@ export function WorkloadBox(props: Props): JSX.Element {
   const { fill, ink } = serviceIdentity(workload.hueIndex, theme);
   const colours =
     prominence === 'receded'
-      ? { background: `color-mix(in srgb, ${fill} 16%, var(--stage))` }
+      ? { background: `color-mix(in srgb, ${fill} 16%, var(--card))` }
       : { background: fill, color: ink };
   const look = looks[density];
   const { boxHeight, volumeHeight } = metricsOf[density];
@@ -103,7 +103,7 @@ export function WorkloadBox(props: Props): JSX.Element {
         }}
       >
         <span
-          className={`flex w-full flex-none flex-col overflow-hidden rounded-card border bg-stage ${isShort || isFailing ? 'border-danger' : 'border-node-edge'} ${ring}`}
+          className={`flex w-full flex-none flex-col overflow-hidden rounded-card border bg-card ${isShort || isFailing ? 'border-danger' : 'border-node-edge'} ${ring}`}
           style={{ height: boxHeight }}
         >
           <span className="flex flex-none" style={{ height: look.header }}>
@@ -139,7 +139,7 @@ export function WorkloadBox(props: Props): JSX.Element {
         {testMark && (
           <span
             data-test-mark={testMark}
-            className={`absolute -top-1.5 -left-1.5 grid size-4 place-content-center rounded-full border-2 border-danger ${testMark === 'cause' ? 'bg-danger text-on-inverse' : 'bg-stage text-danger'}`}
+            className={`absolute -top-1.5 -left-1.5 grid size-4 place-content-center rounded-full border-2 border-danger ${testMark === 'cause' ? 'bg-danger text-on-inverse' : 'bg-card text-danger'}`}
           >
             <MarkIcon size={10} strokeWidth={4} aria-hidden="true" />
           </span>
@@ -245,7 +245,7 @@ function Volumes({ mounts, stack, width }: Pick<WorkloadInfo, 'mounts' | 'stack'
   const Icon = type === 'bind' ? FolderOpen : Database;
   const choices = type === 'bind' ? [name] : name ? [t`Volume ${name}`, name] : [t`Anonymous volume`, t`Volume`];
   return (
-    <span className="mx-2 flex flex-1 items-center justify-center gap-1 self-stretch rounded-b-card border border-t-0 border-node-edge bg-card text-caption">
+    <span className="mx-2 flex flex-1 items-center justify-center gap-1 self-stretch rounded-b-card border border-t-0 border-node-edge bg-well text-caption">
       <Icon size={13} aria-hidden="true" className="flex-none" />
       {firstThatFits(choices, width - 40 - textWidth(more, { size: 12 }), { size: 12 }) + more}
     </span>

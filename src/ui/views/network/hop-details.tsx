@@ -7,6 +7,7 @@ import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
+import { well } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { BackendList } from '../canvas/backends/backend-list.tsx';
 import { backendsAt } from '../canvas/backends/backends.ts';
@@ -63,7 +64,7 @@ export function HopDetails({ snapshot, route, index, hasEvents }: Props): JSX.El
 function CopyableCommand({ command }: { command: string }) {
   const [message, setMessage] = useState('');
   return (
-    <div className="flex items-center gap-1 rounded-control border border-line bg-stage pl-2">
+    <div className={`flex items-center gap-1 ${well} pl-2`}>
       <code className="min-w-0 flex-1 py-1 text-caption break-all">{command}</code>
       <span role="status" className="text-caption text-t2">
         {message}

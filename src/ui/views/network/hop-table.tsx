@@ -8,6 +8,7 @@ import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
+import { card } from '../../components/surfaces.ts';
 import type { Followed } from '../../state/followed.ts';
 import { StepAddresses } from '../canvas/request/step-addresses.tsx';
 import { HopDetails } from './hop-details.tsx';
@@ -40,7 +41,7 @@ export function HopTable({ snapshot, route, followed, hasEvents }: Props): JSX.E
       </Rows>
       <section
         aria-label={t`Current hop`}
-        className="flex min-h-0 flex-none flex-col border-line bg-card @max-[760px]:border-t @min-[760px]:w-[340px] @min-[760px]:border-l @min-[1200px]:w-[420px]"
+        className={`flex min-h-0 flex-none flex-col ${card} @min-[760px]:w-[340px] @min-[1200px]:w-[420px]`}
       >
         {followed && flow.hops.length === 0 ? (
           <div className="overflow-y-auto px-3 py-2">

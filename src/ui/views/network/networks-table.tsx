@@ -94,7 +94,7 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
                           key={`${port}/${protocol}`}
                           data-hint={t`A published port`}
                           data-shows={`port:${machine.name}/${port}/${protocol}`}
-                          className="rounded-control border border-line2 px-1 font-mono text-caption"
+                          className="rounded-tag bg-raise px-1 font-mono text-caption"
                         >
                           {`:${port}${protocol === 'tcp' ? '' : `/${protocol}`}${mode === 'host' ? ' host' : ''}`}
                         </span>

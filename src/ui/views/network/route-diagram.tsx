@@ -330,7 +330,7 @@ function Internet({ box }: { box: Box }): JSX.Element {
   return (
     <p
       style={place(box)}
-      className="flex items-center gap-1.5 rounded-card border border-node-edge bg-stage px-2 font-bold"
+      className="flex items-center gap-1.5 rounded-card border border-node-edge bg-card px-2 font-bold"
     >
       <Globe size={18} aria-hidden="true" />
       {t`Internet`}
@@ -356,7 +356,7 @@ function Client({ model, route, layout }: { model: RouteModel; route: Route | nu
     <div
       style={place(box)}
       data-hint={t`The sender of the request`}
-      className={`flex rounded-card border border-node-edge bg-stage px-2 ${isOneLine ? 'items-center gap-2' : 'flex-col justify-center'}`}
+      className={`flex rounded-card border border-node-edge bg-card px-2 ${isOneLine ? 'items-center gap-2' : 'flex-col justify-center'}`}
     >
       <p className={`flex items-center gap-1.5 font-bold ${isSmall ? 'text-small/4' : 'text-large'}`}>
         <Icon size={isSmall ? 16 : 18} aria-hidden="true" className="flex-none" />
@@ -447,7 +447,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
   const portLook = isEntry
     ? 'border-t1 bg-inverse font-bold text-on-inverse'
     : state === 'open'
-      ? 'border-line2 bg-stage enabled:hover:bg-raise'
+      ? 'border-line2 bg-card enabled:hover:bg-raise'
       : 'border-dashed border-line2 bg-stage text-t3 line-through enabled:hover:bg-raise';
   const count = more?.count ?? 0;
   const notes = [...conditions.map((condition) => conditionNote(condition).text), ...problems];
@@ -524,7 +524,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
         const hasAnswered = isChosen && route?.status === 'answered';
         const isLost = task.isGone;
         const fill = task.isStarting
-          ? { background: `color-mix(in srgb, ${identity.fill} 22%, var(--stage))` }
+          ? { background: `color-mix(in srgb, ${identity.fill} 22%, var(--card))` }
           : { background: identity.fill, color: identity.ink };
         const paint = isLost ? {} : { ...fill, borderColor: identity.edge };
         const progress = task.news ?? (task.guest ? t`caller` : task.isStarting ? t`starting` : '');

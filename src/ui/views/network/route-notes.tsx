@@ -27,13 +27,13 @@ export function DnsRecords({
   return (
     <p
       style={{ left: box.x, top: box.y + 4, maxWidth: box.w }}
-      className="absolute flex h-8 items-center gap-2 rounded-card border border-node-edge px-2 text-small whitespace-nowrap"
+      className="absolute flex h-8 items-center gap-2 rounded-card border border-node-edge bg-card px-2 text-small whitespace-nowrap"
     >
       <b>{t`DNS, no VIP:`}</b>
       <code className="truncate">{service?.name}</code>
       <ArrowRight size={16} aria-hidden="true" className="flex-none" />
       {shown.map((address) => (
-        <code key={address} className="rounded-control border border-line2 px-1">
+        <code key={address} className="rounded-tag bg-raise px-1">
           {address}
         </code>
       ))}

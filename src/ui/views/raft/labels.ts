@@ -52,6 +52,6 @@ export const BALLOT_SIGNS = { request: '?', granted: '✓', denied: '−' } as c
 
 /** Requests are filled, and replies are outlined. */
 export function messageColors({ kind, ok }: MessageView): string {
-  if (ok === false) return 'border-danger bg-stage text-danger';
-  return kind.endsWith('-reply') ? 'border-accent bg-stage text-accent' : 'border-accent bg-accent text-on-inverse';
+  if (ok === false) return 'border-danger bg-card text-danger';
+  return kind.endsWith('-reply') ? 'border-accent bg-card text-accent' : 'border-accent bg-accent text-on-inverse';
 }

@@ -67,7 +67,7 @@ function MoveButton({
             ? `docker node update --label-add ${WRITTEN_LABEL}=… ${node}`
             : t`Lets its election timer run out now. A real swarm has no such control.`
         }
-        className={`text-small/3.5! font-semibold whitespace-normal! ${mustWait ? 'border-dashed text-t3!' : ''}`}
+        className={`text-small/3.5! font-semibold whitespace-normal! ${mustWait ? 'border border-dashed border-line2 bg-transparent! text-t3!' : ''}`}
         onClick={({ currentTarget }) =>
           mustWait
             ? setAnchor(currentTarget)

@@ -33,7 +33,8 @@ export function RaftBar({ count }: { count: number }): JSX.Element | null {
         icon={isHeld ? Check : Hand}
         aria-pressed={isHeld}
         tooltip={t`You deliver or drop each message yourself. A real swarm has no such control.`}
-        className="border-accent! font-semibold text-accent! aria-pressed:bg-accent-soft!"
+        variant="inviting"
+        className="aria-pressed:inset-ring aria-pressed:inset-ring-accent"
         onClick={() => holdMessages(!isHeld)}
       >
         {t`Hold messages`}

@@ -99,7 +99,7 @@ function spriteOf(mark: MessageMark, line: Lane, moment: Moment, text: string | 
     const className = `${CENTRED} ${CLICKABLE} ${BALLOT} z-1 size-4.5 ${messageColors(message)}`;
     return { key, className, data, text: sign, ...place };
   }
-  const colors = `${message.ok === false ? 'text-danger' : 'text-accent'} ${message.kind.endsWith('-reply') ? 'bg-stage' : 'bg-current'}`;
+  const colors = `${message.ok === false ? 'text-danger' : 'text-accent'} ${message.kind.endsWith('-reply') ? 'bg-card' : 'bg-current'}`;
   const className = `${CLICKABLE} border-2 border-current ${colors} ${isRoutine ? 'size-2.5' : 'z-1 size-4'}`;
   return dot(mark, line, moment, { className, data });
 }

@@ -140,7 +140,7 @@ function Queue({ queue, box, start, end }: { queue: MessageView[]; box: Box; sta
   const colors = dropped
     ? 'border-dashed border-danger bg-danger-soft text-danger'
     : isHeartbeat(first)
-      ? 'border-line2 bg-stage text-t2'
+      ? 'border-line2 bg-card text-t2'
       : messageColors(first);
   return (
     <button

@@ -25,7 +25,7 @@ interface Props {
 const LARGE_RADIUS = 54;
 
 const BADGE =
-  'absolute -top-1 left-1/2 flex -translate-x-1/2 items-center gap-1 rounded-full border border-danger bg-stage px-1.5 text-caption whitespace-nowrap text-danger';
+  'absolute -top-1 left-1/2 flex -translate-x-1/2 items-center gap-1 rounded-full border border-danger bg-card px-1.5 text-caption whitespace-nowrap text-danger';
 
 export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }: Props): JSX.Element {
   const { name, status, raft, connected, isMember } = manager;
@@ -154,7 +154,7 @@ function ElectionTimer({ manager, radius }: { manager: Manager; radius: number }
         data-election-timer=""
         data-hint={hint}
         data-round=""
-        className={`absolute -bottom-2 left-1/2 -translate-x-1/2 rounded-full border border-line2 bg-stage px-1 font-semibold whitespace-nowrap text-t1 ${radius >= LARGE_RADIUS ? 'min-w-15 text-lens' : 'min-w-12 text-caption'}`}
+        className={`absolute -bottom-2 left-1/2 -translate-x-1/2 rounded-full border border-line2 bg-card px-1 font-semibold whitespace-nowrap text-t1 ${radius >= LARGE_RADIUS ? 'min-w-15 text-lens' : 'min-w-12 text-caption'}`}
       />
     </>
   );

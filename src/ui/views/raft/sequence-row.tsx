@@ -31,7 +31,7 @@ const DISK = 'border-inverse bg-inverse font-semibold text-on-inverse';
 const noteColors: Partial<Record<Note['type'], string>> = {
   leader: 'border-accent bg-accent font-semibold text-on-inverse',
   candidate: 'border-accent bg-accent-soft font-semibold text-accent',
-  silence: 'border-dashed border-accent bg-stage font-semibold text-accent',
+  silence: 'border-dashed border-accent bg-card font-semibold text-accent',
   killed: FAULT,
   stopped: FAULT,
   paused: FAULT,
@@ -115,7 +115,7 @@ function Centered({ x, children }: { x: number; children: ReactNode }): JSX.Elem
 }
 
 function NoteBadge({ row: { node, note }, x }: { row: NoteRow; x: number }): JSX.Element {
-  const colors = noteColors[note.type] ?? 'border-line2 bg-stage text-t2';
+  const colors = noteColors[note.type] ?? 'border-line bg-card text-t2';
   // On one line, this note would span two lifelines.
   const width = note.type === 'candidate' && note.isForced ? 'max-w-36' : '';
   return (

@@ -19,12 +19,12 @@ export function barSummary({ end, stretches, machine }: Bar): string {
 }
 
 function phaseStyle(phase: Phase, isCurrentSpec: boolean, { fill, edge, ink }: Identity): CSSProperties {
-  const tint = (percent: number): string => `color-mix(in srgb, ${fill} ${percent}%, var(--stage))`;
+  const tint = (percent: number): string => `color-mix(in srgb, ${fill} ${percent}%, var(--card))`;
   switch (phase) {
     case 'planned':
-      return { border: `1px dashed ${edge}`, background: 'var(--stage)' };
+      return { border: `1px dashed ${edge}`, background: 'var(--card)' };
     case 'working':
-      return { border: `1px solid ${edge}`, background: 'var(--stage)' };
+      return { border: `1px solid ${edge}`, background: 'var(--card)' };
     case 'running':
       return isCurrentSpec
         ? { border: `1px solid ${edge}`, background: fill, color: ink }
@@ -32,7 +32,7 @@ function phaseStyle(phase: Phase, isCurrentSpec: boolean, { fill, edge, ink }: I
     case 'stopping':
       return {
         border: `1px solid ${edge}`,
-        background: `linear-gradient(to top right, ${tint(70)} 50%, var(--stage) 50%)`,
+        background: `linear-gradient(to top right, ${tint(70)} 50%, var(--card) 50%)`,
       };
   }
 }

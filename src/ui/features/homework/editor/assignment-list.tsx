@@ -4,7 +4,7 @@ import { Pencil, Trash2 } from 'lucide-react';
 import { type FormEvent, type JSX, useState } from 'react';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { Button } from '../../../components/button.tsx';
-import { lineField } from '../../../player/controls/editor-fields.tsx';
+import { lineField } from '../../../components/control-classes.ts';
 import {
   deleteAssignment,
   deleteForGood,
@@ -24,9 +24,9 @@ export function AssignmentList({
   const { assignments, deleted } = useOwnAssignments();
   return (
     <section aria-labelledby="own-assignments">
-      <h3 id="own-assignments" className="mb-1 font-[650]">{t`Assignments`}</h3>
+      <h3 id="own-assignments" className="mb-1 text-large font-bold">{t`Assignments`}</h3>
       <p className="mb-2 text-t2">{t`Hand out lessons, tests and exercises as one link. Each student hands in one file.`}</p>
-      <ul className="mb-3 border-t border-line empty:hidden">
+      <ul className="mb-3 empty:hidden">
         {assignments.map((assignment) => {
           const { id, title, items } = assignment;
           const isEmpty = items.length === 0;
@@ -76,7 +76,7 @@ export function AssignmentList({
 
 function Row({ title, isDeleted, children }: { title: string; isDeleted?: boolean; children: JSX.Element[] }) {
   return (
-    <li className="flex flex-wrap items-center justify-end gap-1 border-b border-line py-1">
+    <li className="flex flex-wrap items-center justify-end gap-1 py-1">
       <span className={`min-w-40 flex-1 px-3 wrap-anywhere ${isDeleted ? 'text-t2' : 'font-semibold'}`}>{title}</span>
       <div className="flex gap-1">{children}</div>
     </li>

@@ -9,6 +9,7 @@ import { longestLink } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
 import { LinkLine } from '../../../components/link-line.tsx';
 import { QrFigure } from '../../../components/qr-figure.tsx';
+import { accentNote } from '../../../components/surfaces.ts';
 import { Failure } from '../../../player/controls/file-controls.tsx';
 import { downloadAssignment, linkTo } from '../../../player/homework/assignment-transfer.ts';
 import { useUserLessons } from '../../../player/store/user-lessons.ts';
@@ -53,7 +54,7 @@ export function AssignmentShare({
   return (
     <div className="space-y-3">
       {notes.map((note) => (
-        <p key={note} className="border-l-2 border-t1 pl-3">
+        <p key={note} className={accentNote}>
           {note}
         </p>
       ))}

@@ -5,7 +5,7 @@ import type { AssignmentItem } from '../../../../course/grading/assignment.ts';
 import { MAX_ITEMS } from '../../../../course/grading/assignment-file.ts';
 import { INCIDENTS, incident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
-import { lineField } from '../../../player/controls/editor-fields.tsx';
+import { lineField } from '../../../components/control-classes.ts';
 import { Failure } from '../../../player/controls/file-controls.tsx';
 import { courseChapters } from '../../../player/store/course.ts';
 import { levelNames } from '../../../player/store/incident-levels.ts';

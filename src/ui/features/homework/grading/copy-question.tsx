@@ -4,6 +4,7 @@ import { FileText } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../../components/button.tsx';
 import { FileButton } from '../../../components/file-button.tsx';
+import { card } from '../../../components/surfaces.ts';
 import { useOwnAssignments } from '../../../player/homework/own-assignments.ts';
 import { chooseCopyFile, gradeAgainst, namedAssignment } from './class-files.ts';
 import { type Copy, useClassResults } from './results-store.ts';
@@ -17,7 +18,7 @@ export function CopyQuestion(): JSX.Element {
   const offered = [...own.map((assignment) => ({ assignment, file: null })), ...foundCopies].filter(isNamed);
   const foreign = foundCopies.filter((copy) => !isNamed(copy));
   return (
-    <section className="grid max-w-[720px] grid-cols-1 justify-items-start gap-3 rounded-card bg-card p-5 text-lens">
+    <section className={`grid max-w-[720px] grid-cols-1 justify-items-start gap-3 ${card} p-5 text-lens`}>
       <h3 className="text-heading font-[650]">{t`Which is your copy of the assignment?`}</h3>
       <p>
         {t`The results say that they belong to “${title}” (${id}). They are graded against your copy, never against anything that a result brings along.`}

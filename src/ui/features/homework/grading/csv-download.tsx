@@ -7,6 +7,7 @@ import { slugOf } from '../../../../course/grading/assignment-file.ts';
 import type { MarkingScheme, Roster } from '../../../../course/grading/roster.ts';
 import { rosterCsv } from '../../../../course/grading/roster-table.ts';
 import { Button } from '../../../components/button.tsx';
+import { lineField } from '../../../components/control-classes.ts';
 import { downloadText } from '../../../components/download.ts';
 import { readSetting, writeSetting } from '../../../state/settings.ts';
 
@@ -26,7 +27,7 @@ export function CsvDownload(props: { scheme: MarkingScheme; roster: Roster; isGr
           setDelimiter(target.value);
           writeSetting(setting, target.value);
         }}
-        className="h-8 rounded-control border border-line2 bg-stage px-1.5 phone:h-11"
+        className={lineField}
       >
         <option value=",">{t`Commas`}</option>
         <option value=";">{t`Semicolons, decimal comma`}</option>

@@ -11,6 +11,7 @@ import {
 } from '../../../../course/grading/missed.ts';
 import type { MarkingScheme } from '../../../../course/grading/roster.ts';
 import { Button } from '../../../components/button.tsx';
+import { card } from '../../../components/surfaces.ts';
 import { Phrase, QuestionText } from './grade-text.tsx';
 import type { Row } from './roster-order.ts';
 
@@ -28,7 +29,7 @@ export function ExplainAgain({ scheme, rows }: { scheme: MarkingScheme; rows: re
   const count = questions.length + goals.length;
   const lessonOf = (item: string): Lesson => scheme.items.find(({ id }) => id === item)!.lesson;
   return (
-    <section aria-labelledby={headingId} className="grid grid-cols-1 gap-4 rounded-card bg-card px-[18px] py-3.5">
+    <section aria-labelledby={headingId} className={`${card} grid grid-cols-1 gap-4 px-[18px] py-3.5`}>
       <h3 id={headingId} className="-mb-2 text-heading font-[650]">{t`What to explain again`}</h3>
       {count === 0 && <p className="text-t2">{t`No answer was wrong, and no recording missed a goal.`}</p>}
       {questions.slice(0, shown).map((one) => (

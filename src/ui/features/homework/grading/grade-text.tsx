@@ -7,6 +7,7 @@ import type { Text } from '../../../../course/format/blocks.ts';
 import { blocksOf, type Step } from '../../../../course/format/lesson.ts';
 import { readInline } from '../../../../course/format/markdown/read-inline.ts';
 import type { ChallengeGrade } from '../../../../course/grading/grade.ts';
+import { inlineCode } from '../../../components/surfaces.ts';
 
 export function stateText(state: ChallengeGrade['state']): string {
   return {
@@ -33,7 +34,7 @@ export function pointsText({ points, total }: { points: number; total: number })
 export function Phrase({ text }: { text: string | Text }): JSX.Element[] {
   return [...(typeof text === 'string' ? readInline(text) : text).entries()].map(([index, inline]) =>
     inline.kind === 'code' ? (
-      <code translate="no" key={index} className="rounded-[3px] bg-raise px-0.5 text-[0.88em]">
+      <code translate="no" key={index} className={inlineCode}>
         {inline.text}
       </code>
     ) : (

@@ -9,6 +9,8 @@ import { type ChosenFile, droppedIn } from '../../../components/chosen-files.ts'
 import { useModal } from '../../../components/dialog.tsx';
 import { FileButton } from '../../../components/file-button.tsx';
 import { Logo } from '../../../components/logo.tsx';
+import { ProgressBar } from '../../../components/progress-bar.tsx';
+import { card } from '../../../components/surfaces.ts';
 import { closeDialog } from '../../../state/dialog.ts';
 import { addFiles, clearClass, forgetCopy, unusedCopies } from './class-files.ts';
 import { CopyQuestion } from './copy-question.tsx';
@@ -56,7 +58,7 @@ export default function ResultsPage(): JSX.Element {
       onDragLeave={() => setDragging(false)}
       className="size-full max-h-none max-w-none flex-col bg-stage text-t1 open:flex"
     >
-      <div className="flex min-h-11 flex-none items-center gap-2 border-b border-line bg-card pr-2 pl-5 phone:pl-4">
+      <div className="flex min-h-11 flex-none items-center gap-2 pr-2 pl-5 phone:pl-4">
         <Logo />
         <h2 id={titleId} className="mr-auto text-[17px] font-bold">{t`Class results`}</h2>
         <Button variant="quiet" icon={X} className="order-last" onClick={closeDialog}>{t`Close`}</Button>
@@ -133,12 +135,7 @@ function Status({ roster, rejected }: { roster: Roster; rejected: number }): JSX
         <p role="status">{reading > 0 ? t`Reading the files …` : isWaiting ? progress : done > 0 && summary}</p>
         {isWaiting && !isStopped && (
           <>
-            <progress
-              aria-label={t`Graded files`}
-              value={done}
-              max={total}
-              className="h-2 w-40 appearance-none bg-raise [&::-moz-progress-bar]:bg-accent [&::-webkit-progress-bar]:bg-raise [&::-webkit-progress-value]:bg-accent"
-            />
+            <ProgressBar aria-label={t`Graded files`} value={done} max={total} className="w-40" />
             <span>{t`${done} of ${total}`}</span>
           </>
         )}
@@ -206,7 +203,7 @@ function Limits(): JSX.Element {
   const title = t`What a replay proves`;
   const file = copy?.file;
   return (
-    <section aria-label={title} className="grid grid-cols-1 gap-2 rounded-card border border-line px-[18px] py-3.5">
+    <section aria-label={title} className={`${card} grid grid-cols-1 gap-2 px-[18px] py-3.5`}>
       <h3 className="text-heading font-[650]">{title}</h3>
       <p>{t`Each recording is played against your copy of the assignment. An exercise earns points only if its goals are met there, whatever the file claims.`}</p>
       <p>{t`It cannot prove who typed, or whether answers were looked up. Answers to questions, the use of Show me, the name and the date are as the file states them.`}</p>

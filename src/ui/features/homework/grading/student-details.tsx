@@ -12,6 +12,7 @@ import { type CauseId, causes } from '../../../../course/incidents/causes.ts';
 import { isIncident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
 import { ScrollRegion } from '../../../components/scroll-region.tsx';
+import { well } from '../../../components/surfaces.ts';
 import { helpText, Phrase, pointsText, QuestionText, stateText } from './grade-text.tsx';
 import { type Run, runsOf, watchRun } from './watch-run.ts';
 
@@ -119,7 +120,7 @@ export function RunOutcome({ run: { lesson, grade } }: { run: Run }): JSX.Elemen
       {replay.commands.length === 0 ? (
         <p className="text-t2">{t`The student typed no command.`}</p>
       ) : (
-        <ScrollRegion name={t`Commands`} className="max-h-48 overflow-auto rounded-control bg-raise px-2 py-1">
+        <ScrollRegion name={t`Commands`} className={`max-h-48 overflow-auto ${well} px-2 py-1`}>
           <pre translate="no" className="text-small whitespace-pre-wrap">
             {replay.commands.map((line) => `$ ${line}`).join('\n')}
           </pre>

@@ -24,7 +24,7 @@ export default function WatchedRunBar(): JSX.Element | null {
   return (
     <aside
       aria-label={t`A student’s run`}
-      className="order-first flex flex-none flex-wrap items-center gap-x-3 gap-y-1 border-b border-line bg-accent-soft px-3 py-0.5 phone:gap-x-1.5 phone:px-2"
+      className="order-first flex flex-none flex-wrap items-center gap-x-3 gap-y-1 bg-accent-soft px-3 py-0.5 phone:gap-x-1.5 phone:px-2"
     >
       <Button icon={ArrowLeft} onClick={() => openDialog('class-results')}>{t`Back to the results`}</Button>
       <div className="min-w-0 flex-1 basis-64 wrap-anywhere phone:order-first phone:basis-full">

@@ -6,8 +6,10 @@ import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { slugOf } from '../../../../course/grading/assignment-file.ts';
 import { Alert } from '../../../components/alert.tsx';
 import { Button } from '../../../components/button.tsx';
+import { lineField } from '../../../components/control-classes.ts';
 import { Dialog } from '../../../components/dialog.tsx';
 import { downloadBlob } from '../../../components/download.ts';
+import { well } from '../../../components/surfaces.ts';
 import { lessonSources } from '../../../player/store/course.ts';
 import { fetchPageFiles, whyNoPageFiles } from './page-files.ts';
 import { buildPackage } from './scorm-package.ts';
@@ -50,7 +52,7 @@ function ExportForm({ assignment }: { assignment: Assignment }) {
       }}
     >
       <p>{t`A SCORM 1.2 package holds “${title}” and a copy of Swarmscope. Upload it to a learning platform such as Moodle, which then keeps each student's progress and score.`}</p>
-      <p className="rounded-control border border-line2 bg-stage p-3">
+      <p className={`${well} p-3`}>
         <strong>{t`The score is not checked by replay.`}</strong>{' '}
         {t`The platform gets the score that the student's page computes, because recordings do not fit into what SCORM stores. A student who knows the browser's developer tools can report any score. For a grade that matters, collect result files instead.`}
       </p>
@@ -64,7 +66,7 @@ function ExportForm({ assignment }: { assignment: Assignment }) {
             value={mastery}
             onChange={(event) => setMastery(event.target.value)}
             aria-describedby={noteId}
-            className="h-8 w-20 rounded-control border border-line2 bg-stage px-2 phone:h-11"
+            className={`${lineField} w-20`}
           />
         </label>
         <p id={noteId} className="mt-1 text-small text-t2">

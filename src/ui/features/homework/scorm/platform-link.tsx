@@ -14,7 +14,7 @@ export default function PlatformLink() {
   return (
     <aside
       aria-label={t`Learning platform`}
-      className={`${noticeCard} flex-col items-start border-danger! py-3! pr-4!`}
+      className={`${noticeCard} flex-col items-start ring-2 ring-danger py-3! pr-4!`}
     >
       <div role="alert">
         <p>{t`The platform has not saved your latest work. Keep this page open, check your connection and try again.`}</p>

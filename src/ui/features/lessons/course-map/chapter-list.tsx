@@ -6,6 +6,7 @@ import type { JSX, ReactNode } from 'react';
 import type { LessonSummary } from '../../../../course/format/markdown/read-summary.ts';
 import { incidentOfDay } from '../../../../course/incidents/incident.ts';
 import { isChapterTest } from '../../../../course/outline.ts';
+import { listRow } from '../../../components/control-classes.ts';
 import { PictureCard } from '../../../components/picture-card.tsx';
 import { useTooltip } from '../../../components/tooltip.tsx';
 import { beginIncident } from '../../../player/play/lesson-state.ts';
@@ -19,8 +20,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { useMedia } from '../../../state/hooks.ts';
 import { durationText } from './duration-text.ts';
 
-const ROW =
-  'flex w-full flex-wrap items-start gap-x-1.5 rounded-control px-1.5 py-[3px] text-left hover:bg-raise aria-[current]:bg-accent/10 phone:min-h-11 phone:py-1.5';
+const ROW = `${listRow} flex w-full flex-wrap items-start gap-x-1.5 px-1.5 py-[3px] aria-[current]:bg-accent-soft phone:py-1.5`;
 
 export function ChapterList({ chapter, progress }: { chapter: CourseChapter; progress: Progress }): JSX.Element {
   const { done, total } = standingIn(chapter.lessons, progress);
@@ -89,10 +89,10 @@ export function LessonRow(props: { lesson: LessonSummary; progress: Progress; is
   const text = (
     <>
       <Icon size={16} aria-hidden="true" className={`mt-0.5 flex-none ${iconColours[status]}`} />
-      <span className="min-w-0 flex-1 wrap-break-word">
-        <span className={showsAbout ? 'font-semibold' : ''}>{title}</span>
+      <span className="flex min-w-0 flex-1 items-baseline justify-between gap-1.5">
+        <span className={`min-w-0 wrap-break-word ${showsAbout ? 'font-semibold' : ''}`}>{title}</span>
         {status !== 'new' && <span className="sr-only"> {status === 'done' ? t`(done)` : t`(started)`}</span>}{' '}
-        <span className="float-right ml-1.5 text-small font-normal text-t2">
+        <span className="flex-none text-small font-normal text-t3">
           {best !== undefined ? t`Best: ${best}%` : minutes !== undefined && durationText(minutes)}
         </span>
       </span>

@@ -18,7 +18,7 @@ export function ContinueCard({ progress }: { progress: Progress }) {
   const next = running ?? lessonToContinue(path.lessons, progress);
   const isNew = next === essentials.lessons[0] && path.lessons.every(({ id }) => statusOf(id, progress) === 'new');
   return (
-    <div className="flex flex-wrap items-center gap-x-4 gap-y-2 rounded-card border border-accent bg-accent-soft px-4 py-2.5">
+    <div className="flex flex-wrap items-center gap-x-4 gap-y-2 rounded-card bg-accent-soft px-4 py-2.5">
       {next ? (
         <>
           <Button

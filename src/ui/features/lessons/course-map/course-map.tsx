@@ -29,7 +29,7 @@ export function CourseMap({ progress, children }: { progress: Progress; children
           const hasExercises = isPuzzle(lessons[0]!.id);
           return (
             <div key={title}>
-              <h4 className="mb-1 border-b border-line2 pb-0.5 font-[650]">{hasExercises ? t`Exercises` : title}</h4>
+              <h4 className="mb-1 border-b border-line pb-0.5 font-[650]">{hasExercises ? t`Exercises` : title}</h4>
               {hasExercises && <IncidentList progress={progress} />}
               {chapters.map((chapter) => (
                 <ChapterList key={chapter.id} chapter={chapter} progress={progress} />

@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { ProgressBar } from '../../../components/progress-bar.tsx';
 import { type CoursePath, essentials, requiredLessons } from '../../../player/store/course.ts';
 import type { Progress } from '../../../player/store/progress.ts';
 import { lessonToContinue, standingIn } from '../../../player/store/standing.ts';
@@ -20,9 +21,7 @@ export function PathProgress({
   return (
     <div className="grid gap-1 text-small text-t2">
       <span className="font-semibold text-t1">{t`${title}: ${done} of ${total} completed`}</span>
-      <div aria-hidden="true" className="h-1 overflow-hidden rounded-full bg-line">
-        <div className="h-full bg-accent" style={{ width: `${(100 * done) / total}%` }} />
-      </div>
+      <ProgressBar aria-hidden="true" value={done} max={total} />
       <span>{done === 0 || done === total ? t`About ${time} in total` : t`About ${left} left of ${time}`}</span>
     </div>
   );

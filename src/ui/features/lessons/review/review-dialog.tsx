@@ -5,6 +5,7 @@ import { blocksOf } from '../../../../course/format/lesson.ts';
 import { isRight } from '../../../../course/grading/score.ts';
 import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
+import { accentNote } from '../../../components/surfaces.ts';
 import { noteAnswer } from '../../../player/play/lesson-record.ts';
 import { shownOrder } from '../../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../../player/store/lesson-store.ts';
@@ -84,7 +85,7 @@ function Asked({ question: { asked, lesson, step, predict }, label, onNext }: As
       <QuestionCard {...{ label, predict, order, answer }} phase={answer ? 'judged' : 'open'} onAnswer={choose} />
       <div role="status" className="text-lens">
         {answer && (
-          <p className="rounded-control bg-accent-soft px-2.5 py-1.5">
+          <p className={accentNote}>
             <AnswerFeedback predict={predict} answer={answer} />
           </p>
         )}

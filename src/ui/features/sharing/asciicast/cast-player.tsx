@@ -6,7 +6,9 @@ import { Pause, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { create } from 'zustand';
 import { Button } from '../../../components/button.tsx';
+import { fieldClass } from '../../../components/control-classes.ts';
 import { Dialog } from '../../../components/dialog.tsx';
+import { well } from '../../../components/surfaces.ts';
 import { fontMono } from '../../../look/palette.ts';
 import { themeOf } from '../../../look/terminal-theme.ts';
 import { timeText } from '../../../narration/time-text.ts';
@@ -101,7 +103,7 @@ function Player({ cast }: { cast: Cast }) {
   };
   return (
     <>
-      <div ref={place} translate="no" className="overflow-x-auto border border-line bg-stage p-2" />
+      <div ref={place} translate="no" className={`${well} overflow-x-auto p-2`} />
       <div className="mt-3 flex items-center gap-3">
         <Button
           variant="quiet"
@@ -127,7 +129,7 @@ function Player({ cast }: { cast: Cast }) {
           aria-label={t`Speed`}
           value={speed}
           onChange={(event) => setSpeed(Number(event.target.value))}
-          className="h-9 rounded-control border border-line2 bg-stage px-2 phone:h-11"
+          className={`${fieldClass} h-9 phone:h-11`}
         >
           {[0.5, 1, 2, 4].map((one) => (
             <option key={one} value={one}>

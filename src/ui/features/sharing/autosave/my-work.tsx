@@ -6,6 +6,7 @@ import { type AutosaveSummary, hasWork } from '../../../../protocol/autosave.ts'
 import { openSession } from '../../../actions/share-link.ts';
 import { Alert } from '../../../components/alert.tsx';
 import { Button } from '../../../components/button.tsx';
+import { well } from '../../../components/surfaces.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { closeDialog } from '../../../state/dialog.ts';
 import { useOpening } from '../../../state/opening.ts';
@@ -50,7 +51,7 @@ export function WorkList(): JSX.Element {
   return (
     <>
       {alert}
-      <ul className="border-t border-line">
+      <ul className={`${well} p-1 empty:hidden`}>
         {shown.map((work) => (
           <WorkRow
             key={work.id}

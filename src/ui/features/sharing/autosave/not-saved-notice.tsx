@@ -11,7 +11,7 @@ export default function NotSavedNotice({ why: reason, isFull }: SaveFailure): JS
   return (
     <aside
       aria-label={t`Not saved`}
-      className="flex flex-none items-center gap-x-3 border-t border-line bg-danger-soft pr-1 pl-3 text-small phone:flex-wrap"
+      className="flex flex-none items-center gap-x-3 bg-danger-soft pr-1 pl-3 text-small phone:flex-wrap"
     >
       <button
         type="button"

@@ -6,6 +6,7 @@ import { i18n } from '#i18n';
 import type { AutosaveSummary } from '../../../../protocol/autosave.ts';
 import { actionName } from '../../../actions/action-name.ts';
 import { Button } from '../../../components/button.tsx';
+import { listRow } from '../../../components/control-classes.ts';
 import { timeText } from '../../../narration/time-text.ts';
 import { type Activity, recordIn } from '../../../state/activity/record.ts';
 import { downloadWork } from './download-work.ts';
@@ -36,19 +37,19 @@ export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element 
   const action = activity.kind === 'lesson' || activity.kind === 'homework' ? null : work.lastAction;
   const remark = remarkOn(work, isOpen);
   return (
-    <li className="flex flex-wrap items-center border-b border-line">
+    <li className="flex flex-wrap items-center">
       <button
         type="button"
         onClick={onOpen}
         aria-current={isOpen ? 'true' : undefined}
-        className="flex min-w-0 flex-1 items-center gap-3 px-2 py-[7px] text-left hover:bg-raise"
+        className={`${listRow} flex min-w-0 flex-1 items-center gap-3 px-2 py-[7px]`}
       >
         <Icon size={18} aria-hidden="true" className={`flex-none ${isOpen ? 'text-accent' : 'text-t2'}`} />
         <span className="flex min-w-0 flex-1 flex-col text-small text-t2">
           <span className="text-body font-semibold text-t1 wrap-anywhere">{title}</span>
           <span>{[kindText(activity, work), whenText(work.actedAt || work.savedAt), ranText(work)].join(' · ')}</span>
           {action && (
-            <span translate="no" className="truncate font-mono text-caption">
+            <span translate="no" className="truncate font-mono text-small">
               {actionName(action)}
             </span>
           )}

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import type { JSX } from 'react';
+import { fieldClass } from '../../../components/control-classes.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 
 export function EmbedCode({ address }: { address: string }): JSX.Element {
@@ -17,7 +18,7 @@ export function EmbedCode({ address }: { address: string }): JSX.Element {
         value={code}
         rows={3}
         onFocus={(event) => event.target.select()}
-        className="mt-2 w-full rounded-control border border-line2 bg-stage p-2 font-mono text-small break-all text-t1"
+        className={`${fieldClass} mt-2 w-full py-2 font-mono text-small break-all`}
       />
       <p className="text-small text-t2">
         <Trans>

@@ -7,6 +7,7 @@ import { bookmarksOf, useBookmarks } from '../../../actions/bookmarks.ts';
 import { masked } from '../../../actions/masked.ts';
 import { longestLink, type Shared } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
+import { lineField } from '../../../components/control-classes.ts';
 import { downloadBlob } from '../../../components/download.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { terminalSize } from '../../../state/terminal-sessions.ts';
@@ -94,7 +95,7 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
               aria-label={t`Terminal to export`}
               value={host}
               onChange={(event) => setHost(event.target.value)}
-              className="h-8 rounded-control border border-line2 bg-stage px-2 phone:h-11"
+              className={lineField}
             >
               {castHosts().map((one) => (
                 <option key={one}>{one}</option>

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Crown } from 'lucide-react';
 import type { JSX } from 'react';
 import type { DrawnEntry, DrawnManager } from '../../../../course/format/blocks.ts';
+import { well } from '../../../components/surfaces.ts';
 import { termIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 
@@ -19,7 +20,7 @@ export function ManagersFigure({ managers }: { managers: readonly DrawnManager[]
     <div
       role="img"
       aria-label={managers.map(description).join(' ')}
-      className={`rounded-card border border-line bg-stage p-1.5 text-caption/3.5 wrap-normal ${hasLogs ? 'grid grid-cols-[auto_1fr] gap-x-1.5 gap-y-0.5' : 'flex flex-wrap justify-center gap-1.5'}`}
+      className={`${well} p-1.5 text-caption/3.5 wrap-normal ${hasLogs ? 'grid grid-cols-[auto_1fr] gap-x-1.5 gap-y-0.5' : 'flex flex-wrap justify-center gap-1.5'}`}
     >
       {managers.map((manager) => (
         <div key={manager.name} className="contents">

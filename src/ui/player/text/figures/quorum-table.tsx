@@ -31,7 +31,7 @@ export function QuorumTable() {
                   aria-label={t`Managers: ${managers}`}
                   aria-pressed={managers === size}
                   onClick={() => choose(managers)}
-                  className="h-7 w-full rounded-control border border-line2 bg-stage font-[650] hover:bg-raise aria-pressed:border-accent aria-pressed:bg-accent aria-pressed:text-on-inverse"
+                  className="h-7 w-full rounded-control bg-raise font-[650] outlined:border outlined:border-line2 aria-pressed:bg-accent aria-pressed:text-on-inverse"
                 >
                   {managers}
                 </button>
