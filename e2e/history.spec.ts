@@ -46,7 +46,9 @@ test('presentation mode has the History @long', async ({ swarm, page }) => {
   await swarm.open();
   await page.keyboard.press('Alt+v');
   await expect(page.getByRole('button', { name: 'Exit presentation mode' })).toBeVisible();
+  const { width } = (await swarm.stage.boundingBox())!;
   await reviewTwoKills(swarm);
+  expect((await swarm.stage.boundingBox())!.width).toBe(width);
 });
 
 test('an embedded page has the History @long', async ({ swarm }) => {

@@ -48,6 +48,7 @@ test('presentation mode takes clicks where they land, shows the last command, an
   const menu = page.getByRole('menu', { name: 'node2' });
   await expect(menu).toBeInViewport();
   expect(Math.abs((await menu.boundingBox())!.x - spot.x)).toBeLessThan(40);
+  expect((await menu.getByRole('menuitem').first().boundingBox())!.height).toBeGreaterThanOrEqual(56);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Kill node4' }).click();
   await new PresenterBar(page).expectOutput('docker-machine kill node4');

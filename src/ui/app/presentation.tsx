@@ -7,6 +7,7 @@ import { onClicker } from '../actions/clicker.ts';
 import { playNextCaption, setStepByStep, stepStoryBack } from '../actions/step-by-step.ts';
 import { Button } from '../components/button.tsx';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
+import { card, floatingCard } from '../components/surfaces.ts';
 import { ProjectedTerminal } from '../features/terminal/projected-terminal.tsx';
 import { HistoryButton, Scrubber } from '../features/timeline/scrubber.tsx';
 import { Track } from '../features/timeline/track.tsx';
@@ -49,10 +50,11 @@ export function Presentation() {
   const drawsRequests = useDrawings(({ requests }) => requests !== undefined) && stage === 'scene';
   const leastHeight = LEAST_HEIGHT[hidesTime && !drawsRequests ? 'withoutTime' : 'withTime'];
   const pictureZoom = Math.max(LEAST_ZOOM, Math.min(scale, room / leastHeight));
+  useOverlayZoom(scale);
   useStoriesByClicker(stage === null && !hasSheet);
   return (
     <div className="flex h-dvh flex-col overflow-hidden bg-stage">
-      <header style={{ zoom }} className="flex h-10 flex-none items-center gap-2 border-b border-line bg-card px-2">
+      <header style={{ zoom }} className="flex h-10 flex-none items-center gap-2 px-3">
         <h1 className="sr-only">Swarmscope</h1>
         {!hidesViews && <ViewTabs />}
         {stage !== 'slide' && (
@@ -74,12 +76,12 @@ export function Presentation() {
           onClick={() => changeSettings({ presentationMode: false })}
         />
       </header>
-      <div className="flex min-h-0 flex-1">
+      <div className="relative flex min-h-0 flex-1">
         {hasSheet && (
           <aside
             aria-label={t`Guide`}
             style={{ zoom }}
-            className="flex w-[380px] max-w-[40%] flex-none flex-col border-r border-line bg-card"
+            className={`${card} mb-1 ml-2 flex w-[372px] max-w-[40%] flex-none flex-col overflow-hidden`}
           >
             <Suspense>
               <ErrorBoundary>
@@ -110,7 +112,7 @@ export function Presentation() {
           <aside
             aria-label={t`Inspector`}
             style={{ zoom }}
-            className="relative flex w-75 flex-none flex-col border-l border-line bg-card"
+            className={`${floatingCard} absolute top-16 right-3 bottom-1 z-20 flex w-75 flex-col overflow-hidden`}
           >
             <Suspense>
               <ErrorBoundary>
@@ -121,7 +123,7 @@ export function Presentation() {
         )}
       </div>
       {!hidesTime && (
-        <section aria-label={t`Time`} style={{ zoom }} className="flex-none border-t border-line bg-card">
+        <section aria-label={t`Time`} style={{ zoom }} className="flex-none">
           <ErrorBoundary>
             <Scrubber>
               <HistoryButton />
@@ -131,6 +133,15 @@ export function Presentation() {
       )}
     </div>
   );
+}
+
+/** Menus, popovers and tooltips are rendered outside the zoomed parts, and read their zoom from the root. */
+function useOverlayZoom(zoom: number): void {
+  useEffect(() => {
+    const { style } = document.documentElement;
+    style.setProperty('--overlay-zoom', String(zoom));
+    return () => void style.removeProperty('--overlay-zoom');
+  }, [zoom]);
 }
 
 /** In front of a class, a story waits for the speaker. A real swarm cannot wait, and a talk has its own stops. */

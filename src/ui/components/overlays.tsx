@@ -18,8 +18,12 @@ import {
 import { useReplayedKeys } from './early-keys.ts';
 import type { AnchoredMenuProps, AnchoredPopoverProps, MenuItem as Item } from './overlay-props.ts';
 import { shortcutName } from './shortcut.ts';
+import { floatingCard } from './surfaces.ts';
 
-const surface = 'max-w-[calc(100vw-24px)] overflow-auto rounded-card bg-card text-t1 shadow-overlay outline-none';
+const surface = `${floatingCard} max-w-[calc(100vw-24px)] overflow-auto text-t1 outline-none`;
+
+/** Presentation mode sets the variable. Only the content is zoomed, because React Aria places the box in the window's pixels. */
+const ZOOMED = '[zoom:var(--overlay-zoom,1)]';
 
 /** Everything outside a modal `<dialog>` is inert, so an overlay that opens from one is rendered inside it. */
 function useAnchor(anchor: Element) {
@@ -46,7 +50,13 @@ export function MenuOverlay(props: AnchoredMenuProps) {
   useReplayedKeys();
   return (
     <Surface anchor={anchor} onOpenChange={onClose} placement={placement} offset={4} aria-label={label}>
-      <Menu aria-label={label} autoFocus={focus} onClose={onClose} shouldFocusWrap className="min-w-44 outline-none">
+      <Menu
+        aria-label={label}
+        autoFocus={focus}
+        onClose={onClose}
+        shouldFocusWrap
+        className={`${ZOOMED} min-w-44 outline-none`}
+      >
         {sections
           .filter(({ items }) => items.length > 0)
           .map(({ title, selection, items }, index) => {
@@ -99,7 +109,7 @@ function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable:
         )}
       </span>
       {shortcut && (
-        <Keyboard translate="no" className="pl-4 text-caption text-t2">
+        <Keyboard translate="no" className="pl-4 text-small text-t2">
           {shortcutName(shortcut)}
         </Keyboard>
       )}
@@ -112,7 +122,7 @@ export function PopoverOverlay({ anchor, title, placement = 'bottom start', onCl
   useFocusFallback(anchor);
   return (
     <Surface anchor={anchor} onOpenChange={onClose} placement={placement} offset={6}>
-      <Dialog aria-label={title} className="p-3 outline-none">
+      <Dialog aria-label={title} className={`${ZOOMED} p-3 outline-none`}>
         {children}
       </Dialog>
     </Surface>
@@ -127,9 +137,11 @@ export function TooltipOverlay(props: { id: string; anchor: Element; onClose: ()
       <Tooltip
         {...useAnchor(props.anchor)}
         offset={6}
-        className="pointer-events-none max-w-[min(420px,calc(100vw-24px))] rounded-control bg-inverse px-2 py-1 text-small text-on-inverse"
+        className="pointer-events-none max-w-[min(420px*var(--overlay-zoom,1),100vw-24px)] rounded-control bg-inverse text-small text-on-inverse"
       >
-        <span id={props.id}>{props.children}</span>
+        <span id={props.id} className={`${ZOOMED} block px-2 py-1`}>
+          {props.children}
+        </span>
       </Tooltip>
     </TooltipTriggerStateContext>
   );
