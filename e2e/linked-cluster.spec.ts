@@ -1,8 +1,9 @@
-/** The cluster of a linked lesson or scene is known only once their code has arrived. No other is started meanwhile. */
-import { expect } from '@playwright/test';
+/** The cluster of a linked lesson, sheet or talk is known only once their code has arrived. No other is started meanwhile. */
+import { expect, type Route } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 
 const LESSON_CODE = /\/lesson-activity-[^/]*\.js$/;
+const ENGINE = /\/worker-(?!client)[^/]*\.js$/;
 
 test('a lesson link shows no other cluster first, and keeps early typing for its own', async ({ swarm, page }) => {
   const release = await swarm.holdBack(LESSON_CODE);
@@ -23,7 +24,7 @@ for (const leaves of [false, true])
     swarm,
     page,
   }) => {
-    const release = await swarm.holdBack(/\/worker-(?!client)[^/]*\.js$/);
+    const release = await swarm.holdBack(ENGINE);
     await page.goto('./?lesson=routing-mesh', { waitUntil: 'domcontentloaded' });
     const text = page.getByText('Visitors are outside the swarm.');
     await expect(text).toBeVisible();
@@ -40,7 +41,7 @@ test('a lesson that begins before the engine has arrived returns to the default 
   swarm,
   page,
 }) => {
-  const release = await swarm.holdBack(/\/worker-(?!client)[^/]*\.js$/);
+  const release = await swarm.holdBack(ENGINE);
   await page.goto('./', { waitUntil: 'domcontentloaded' });
   await page.getByRole('button', { name: 'Learn' }).click();
   await page.getByRole('button', { name: /^Create a swarm/ }).click();
@@ -74,6 +75,30 @@ for (const address of ['./?scene=leader-dies', './?embed&scene=leader-dies'])
     await expect(page.locator('#stage')).toBeVisible();
     await expect(page.getByText('Loading…')).toBeHidden();
   });
+
+test('a talk shows its first slide before the engine has arrived, and starts the cluster of its first scene @long', async ({
+  swarm,
+  page,
+}) => {
+  const release = await swarm.holdBack(ENGINE);
+  await page.goto('./?start=microservices&talk=class-45', { waitUntil: 'domcontentloaded' });
+  await expect(page.getByRole('region', { name: 'Slide' })).toBeVisible();
+  release();
+  await page.evaluate(() => window.swarmscope.ready);
+  expect((await swarm.snapshot()).services.length).toBeLessThan(2);
+  await page.keyboard.press('PageDown');
+  await expect(swarm.card('node1')).toBeVisible();
+});
+
+test('a link to a lab sheet starts no cluster while the sheet is fetched @long', async ({ swarm, page }) => {
+  const request = new Promise<Route>((resolve) => void page.route((url) => url.pathname.endsWith('/lab.md'), resolve));
+  await page.goto('./?sheet=lab.md', { waitUntil: 'domcontentloaded' });
+  const route = await request;
+  await expect(page.getByRole('complementary', { name: 'Guide' })).toContainText('Loading');
+  await expect(page.locator('[data-ref^="machine:"]')).toHaveCount(0);
+  await route.fulfill({ body: '# Lab\n\n```sh\ndocker swarm init\n```\n' });
+  await expect(swarm.card('node1')).toBeVisible();
+});
 
 for (const query of ['lesson=nonsense', 'scene=nonsense', 'talk=nonsense', 'scene', 'embed&lesson=init-and-join'])
   test(`?${query} brings no cluster, so the default one is shown @long`, async ({ swarm }) => {

@@ -18,7 +18,7 @@ import type { WorkerConnection } from '../state/worker-client.ts';
 interface Booted {
   link: WorkerConnection;
   /**
-   * `recorded`: the default scenario, which the page can draw without the engine. `linked`: a lesson or scene brings its
+   * `recorded`: the default scenario, which the page can draw without the engine. `linked`: a lesson, sheet or talk brings its
    * own. Any other has been `requested` already.
    */
   cluster: 'recorded' | 'linked' | 'requested';
@@ -95,7 +95,8 @@ function boot(): Booted {
 function bringsCluster(activity: Activity): boolean {
   // `play` starts the first cluster, and a scene's must stand still while it is built.
   if (new URLSearchParams(location.search).has('play')) return false;
-  return activity.kind === 'lesson' || (activity.kind === 'talk' && 'scene' in (activity.source ?? {}));
+  if (activity.kind === 'sheet') return activity.address !== '';
+  return activity.kind === 'lesson' || (activity.kind === 'talk' && activity.source !== null);
 }
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);

@@ -1,5 +1,5 @@
 /**
- * A linked lesson or scene loads the page's first cluster itself. The default scenario is its fallback, and starts only
+ * A linked lesson, sheet or talk loads the page's first cluster itself. The default scenario is its fallback, and starts only
  * if something needs a cluster before that, or if the link leads nowhere.
  */
 

@@ -20,7 +20,7 @@ import { type ClusterState, isPast, useCluster } from '../../state/cluster-store
 import { closeDialog } from '../../state/dialog.ts';
 import { choosePanel, closeTab } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
-import { anyCluster } from '../../state/first-cluster.ts';
+import { anyCluster, isFirstClusterDeferred } from '../../state/first-cluster.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
@@ -266,9 +266,12 @@ function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = fals
   useGuide.setState({ stage: stop.kind === 'scene' ? 'scene' : 'slide' });
   setPlaying(false);
   runs = runs.then(closeStory);
-  if (stop.kind !== 'scene') return;
-  showView(stop.scene, positions[at]!);
   const take: Take = { abandon: abandon.signal, skip: skip.signal, onStep, onCommand };
+  if (stop.kind !== 'scene') {
+    if (isFirstClusterDeferred()) runs = runs.then(() => prepareScene(talk!.stops.slice(index), take));
+    return;
+  }
+  showView(stop.scene, positions[at]!);
   runs = runs.then(() => run(stop.scene, phase === 'after' && !plays ? step + 1 : step, plays, isWatched, take));
 }
 
@@ -285,6 +288,16 @@ let hasOpenedStory = false;
 
 /** The player is loading or fast-forwarding a cluster, so what happens to it is not the speaker's doing. */
 let isBuilding = false;
+
+/** The page needs a cluster behind a linked slide. It gets that of the next scene, which then opens at once. */
+async function prepareScene(stops: Talk['stops'], take: Take): Promise<void> {
+  const next = stops.find((stop) => stop.kind === 'scene');
+  if (!next) return anyCluster();
+  isBuilding = true;
+  // The scene reports the failure when its turn comes.
+  await reachStep(next.scene, 0, take).catch((error) => console.debug('The next scene was not prepared:', error));
+  isBuilding = false;
+}
 
 async function run(scene: Scene, steps: number, playsNext: boolean, isWatched: boolean, take: Take): Promise<void> {
   if (take.abandon.aborted) return;
