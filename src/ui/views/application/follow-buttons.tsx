@@ -11,7 +11,7 @@ import { type Entrance, hostFor } from './entrances.ts';
 
 export function FollowButtons({ entrances }: { entrances: readonly Entrance[] }): JSX.Element | null {
   const canFollow = useCanFollow();
-  const variant = useCluster(isFollowing) ? 'default' : 'primary';
+  const variant = useCluster(isFollowing) ? 'default' : 'inviting';
   const votesCast = useRef(0);
   const isSending = useRef(false);
   const send = async (entrance: Entrance): Promise<void> => {

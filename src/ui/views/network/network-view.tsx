@@ -194,7 +194,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         )}
         {!port && !isFiltered && !followed && canSend && snapshot.quorum && (
           <Button
-            variant="primary"
+            variant="inviting"
             tooltip={<span translate="no">{PUBLISH_COMMAND}</span>}
             onClick={publishService}
           >{t`Publish a service`}</Button>

@@ -56,7 +56,7 @@ export function SendControls({ machines, ports, port: { port } }: SendProps): JS
   return (
     <>
       <Button
-        variant="primary"
+        variant="inviting"
         icon={Send}
         tooltip={<span translate="no">curl {address}</span>}
         onClick={() => void sendRequest(node, port)}

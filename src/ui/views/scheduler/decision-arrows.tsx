@@ -14,7 +14,9 @@ export function DecisionArrows({ following }: { following: Following }): JSX.Ele
   const go = (to: number): void => choose(`event:${decisions[to - 1]!.id}`);
   return (
     <>
-      {isChosen && <Button size="small" variant="primary" onClick={() => choose(null)}>{t`Follow the caption`}</Button>}
+      {isChosen && (
+        <Button size="small" variant="inviting" onClick={() => choose(null)}>{t`Follow the caption`}</Button>
+      )}
       {subject ? (
         <span className="flex items-center gap-1.5 text-small text-t2">
           {total > 1 && (
