@@ -22,7 +22,7 @@ test('a dead worker misses heartbeats, and the leader sends a new task to the no
   await swarm.advance(11.5);
   await expect(swarm.drawn('session', '[data-state="broken"]')).toHaveAttribute('data-from', 'node5');
   await expect(swarm.stage.getByRole('img', { name: 'node5 has missed 2 of 3 heartbeats' })).toBeVisible();
-  await expect(swarm.drawn('slot', '[data-state="empty"]')).toHaveText([String(slot)]);
+  await expect(swarm.drawn('slot', '[data-state="empty"]')).toHaveAttribute('data-slot', String(slot));
 
   const assignment = swarm.drawn('assignment', '[data-flight]');
   await swarm.nextUntilDrawn(swarm.stage.getByText(new RegExp(`The scheduler picks node. for web.${slot}`)));
@@ -38,7 +38,7 @@ test('a dead worker misses heartbeats, and the leader sends a new task to the no
   await expect(winner).toHaveAttribute('data-of', machine);
   await expect(swarm.drawn('ranking', '[data-of="node1"]')).toHaveText('2 tasks of web');
   await expect(swarm.drawn('ranking', '[data-verdict="rejected"]')).toHaveText(['Down']);
-  await expect(swarm.drawn('slot', '[data-state="starting"]')).toHaveText([String(slot)]);
+  await expect(swarm.drawn('slot', '[data-state="starting"]')).toHaveAttribute('data-slot', String(slot));
 
   await swarm.advance(7);
   await expect(swarm.drawn('slot', '[data-state="running"]')).toHaveCount(6);

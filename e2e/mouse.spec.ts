@@ -110,7 +110,7 @@ test('marks name themselves on hover and focus @long', async ({ swarm }) => {
   const box = (await arc.boundingBox())!;
   await page.mouse.move(box.x + box.width - 4, box.y + box.height - 8);
   await expect(tooltip).toContainText('Raft');
-  const clients = page.getByRole('term').filter({ hasText: 'Clients' });
+  const clients = button(page, 'Clients: totals');
   const marks: [Locator, Locator, RegExp][] = [
     [swarm.card('node1').getByText('Leader'), button(page, 'node1, Leader'), /^Leader: /],
     [swarm.drawn('slot').first(), page.getByRole('img', { name: /^Filled slots/ }), /slot/i],

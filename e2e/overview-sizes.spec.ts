@@ -59,19 +59,17 @@ test('the microservices example is whole, and writes its prefix once @long', asy
   await expect(swarm.stage).not.toContainText('demo_');
 });
 
-test('14 services with long names keep every node in sight, with the failing ones first @long', async ({ swarm }) => {
+test('14 services with long names keep every node in sight, and the failing ones stay in their stacks @long', async ({
+  swarm,
+}) => {
   await swarm.open('./?paused');
   await deployRealStacks(swarm);
   for (const size of [WATCH, WORK]) await expectWhole(swarm, size);
   await expect(services(swarm).getByRole('heading', { level: 3 })).toHaveText([
-    'Failing (2)',
     'Stack production-monitoring',
     'Stack production-webshop-europe',
     'Stack production-webshop-search',
   ]);
-  const failing = services(swarm).getByRole('list', { name: 'Failing' }).getByRole('listitem');
-  await expect(failing).toContainText(['orders-database', 'synonyms-database']);
-  await expect(failing.last()).toBeInViewport({ ratio: 1 });
   await expect(picture(swarm).locator('[data-ref^="network:"]')).toHaveCount(5);
   await expect(picture(swarm)).not.toContainText('production');
 

@@ -18,13 +18,14 @@ test('requests queue before full tasks, until the cost is gone', async ({ swarm,
   await swarm.open();
   await swarm.advance(3);
   const clients = page.getByRole('region', { name: 'Clients' });
-  await expect(swarm.timeBar).not.toContainText('waiting time');
+  const curve = clients.getByRole('img', { name: /^Waiting time/ });
+  await expect(curve).toBeHidden();
   await overload(swarm);
   await expect(page.locator('[data-queue]')).toHaveText(Array(6).fill(/^\d\d waiting$/));
   await expect(page.locator('[data-busy="full"]')).toHaveCount(6);
   await expect(page.getByText('All CPUs busy')).toHaveCount(1);
-  await expect(swarm.timeBar).toContainText('Curve: waiting time');
-  await expect(clients).toContainText(/Half wait [2-4] s or more/);
+  await expect(curve).toBeVisible();
+  await expect(clients).toContainText(/Requests wait [2-4] s/);
 
   await setCost(swarm, '0');
   await swarm.advance(5);

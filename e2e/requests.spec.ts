@@ -31,7 +31,7 @@ test('failures stand where they were sent, and a click opens the request', async
   const { now: killedAt } = await swarm.snapshot();
   await kill(swarm);
   await swarm.advance(5);
-  await expect(swarm.page.getByRole('region', { name: 'Clients' }).getByRole('paragraph')).toContainText(/\d waiting$/);
+  await expect(swarm.page.getByRole('region', { name: 'Clients' })).toContainText(/Some requests hang.*\d waiting/);
   await swarm.advance(55);
   const { network } = await swarm.snapshot();
   const [{ failed, failedBetween }] = network.loads;
@@ -118,8 +118,7 @@ test('Clients and the bar keep one count when the rate changes, and Docker’s f
   expect(failed).toBeGreaterThan(0);
   await page.getByRole('slider', { name: 'Request rate' }).press('ArrowRight');
   await expect.poll(async () => (await swarm.snapshot()).network.loads[0].perSecond).toBe(3);
-  for (const place of [page.getByRole('region', { name: 'Clients' }), swarm.timeBar])
-    await expect(place).toContainText(` ${failed} failed since the start`);
+  await expect(page.getByRole('region', { name: 'Clients' })).toContainText(` ${failed} failed so far`);
 
   await swarm.terminal('node1').enter('docker service ls');
   const notice = page.getByText('Docker says 7/6 for web, because it still counts tasks on nodes that are Down.');

@@ -18,7 +18,9 @@ test('Rush hour overloads web, and one Undo takes back the cost and the rate', a
   await expect(clients(page)).toContainText('Assumed: 200 ms per request');
   await swarm.terminal('node1').expectText('docker service update -d --label-add swarmscope.cpu=200ms web');
   await swarm.advance(20);
-  await expect(clients(page)).toContainText(/\d OK, 0 failed since the start · \d+ waitingHalf wait 3 s or more/);
+  await expect(clients(page)).toContainText('Requests wait 3 s');
+  await expect(clients(page).getByRole('img', { name: /^Waiting time/ })).toBeVisible();
+  await expect(clients(page)).toContainText(/\d OK, 0 failed, \d+ waiting/);
   await expect(clients(page)).toContainText(` ${(await queues(swarm)).reduce((sum, one) => sum + one)} waiting`);
   expect(await slider(page).boundingBox()).toEqual(place);
 
@@ -36,12 +38,12 @@ test('by mouse and in real time, the first screen recovers within a minute @long
   await button(page, 'Rush hour').click();
   const began = Date.now();
   // The wait reaches 2 s after 12 s, which a newcomer needs to read the page.
-  await expect(clients(page)).toContainText('Half wait 2 s or more', { timeout: 30_000 });
+  await expect(clients(page)).toContainText('Requests wait 2 s', { timeout: 30_000 });
   for (let click = 0; click < 3; click++) await button(page, /^Scale up/).click();
   const timeout = began + 60_000 - Date.now();
   // Each node has its own round robin, so a task that keeps up still gets a few requests in a row.
   await expect.poll(async () => Math.max(...(await queues(swarm))), { timeout }).toBeLessThanOrEqual(2);
-  await expect(clients(page)).not.toContainText(/(Half|Some) wait/);
+  await expect(clients(page)).not.toContainText(/equests wait/);
 
   await button(page, 'End rush hour').click();
   await expect(slider(page)).toHaveAttribute('aria-valuetext', '2 req/s');
@@ -98,7 +100,7 @@ for (const [width, height, opener] of [
     await button(page, 'Rush hour for vote').dblclick();
     await expect.poll(() => queues(swarm)).toHaveLength(2);
     await swarm.advance(12);
-    await expect(clients(page).getByText(/Half wait ≥ \d s for vote/)).toBeInViewport({ ratio: 1 });
+    await expect(clients(page).getByText(/Visitors wait \d s/)).toBeInViewport({ ratio: 1 });
     await expect(button(page, 'Undo: rush hour for vote')).toBeVisible();
     if (width > 390) await expect(clients(page)).toContainText(/Cats.*Dogs/);
   });

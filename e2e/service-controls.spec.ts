@@ -58,6 +58,24 @@ test('a dead node shows in the replica count and in failed requests until the sw
   expect((await swarm.snapshot()).network?.loads).toMatchObject([{ running: false }]);
 });
 
+test('a failure changes neither the order of the services nor the width of their card @long', async ({
+  swarm,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await swarm.open('?start=voting-app&paused');
+  await swarm.advance(5);
+  await expect(clients(page)).toContainText('No request fails');
+  const rows = services(page).getByRole('listitem');
+  const boxes = () =>
+    rows.evaluateAll((all) => all.map((row) => [row.ariaLabel!.split(':')[0], row.getBoundingClientRect().toJSON()]));
+  const before = await boxes();
+  await swarm.run('node1', 'docker-machine kill node3');
+  await swarm.advance(3);
+  await expect(services(page)).toContainText('Swarm still counts all');
+  expect(await boxes()).toEqual(before);
+});
+
 test('blank hosts become a swarm with a service and clients, by mouse alone @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('?start=blank');

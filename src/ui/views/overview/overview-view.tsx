@@ -16,11 +16,11 @@ import { LOW_BELOW } from './layout/density.ts';
 import { type Layout, layoutOverview } from './layout/layout.ts';
 import { useOverviewModel } from './model/use-model.ts';
 import { extended, ShownList, useWantedList, withRoomBelow } from './networks/open-backends.ts';
-import { ClientsBox } from './sidebar/clients-box.tsx';
+import { ClientsBar } from './sidebar/clients-card.tsx';
 import { FILE_WIDTH, FileSheet } from './sidebar/file-sheet.tsx';
-import { AddMenu, ServicesBar, ServicesPanel } from './sidebar/services-panel.tsx';
-import { useClientsRoom } from './sidebar/sidebar-heights.ts';
-import { sidebarWidth, useHasLongNames } from './sidebar/sidebar-width.ts';
+import { AddMenu, ServicesBar, ServicesBelow } from './sidebar/services-card.tsx';
+import { Sidebar } from './sidebar/sidebar.tsx';
+import { sidebarWidth } from './sidebar/sidebar-width.ts';
 
 const ClusterMap = lazyWithRetry(() => import('./map/cluster-map.tsx'));
 const NodeBackends = lazyWithRetry(() => import('./networks/node-backends.tsx'));
@@ -50,10 +50,8 @@ export function Overview(): JSX.Element {
   const hasLesson = useHasLesson();
   const hidesFilter = useHiddenParts(({ hidden }) => hidden.includes('filter'));
   const hidesScale = useHiddenParts(({ hidden }) => hidden.includes('scale'));
-  const hasLongNames = useHasLongNames();
   const showsFile = useDrawings(({ file }) => file !== undefined);
   const isLow = height < LOW_BELOW;
-  const clients = useClientsRoom(height, isLow);
   const isStaged = useGuide((state) => state.stage !== null);
   const isSmall = model !== 'too large' && (model?.nodes.length ?? 0) <= SMALL.nodes;
   const isStacked = width < (isSmall && !isPhone && !hasLesson && !isStaged ? SMALL.stackedBelow : STACKED_BELOW);
@@ -67,7 +65,7 @@ export function Overview(): JSX.Element {
   const keepsService = isStacked && hasLesson && !hidesScale;
   const kept = barHeight + (keepsService ? serviceHeight : 0);
   const fileWidth = showsFile ? FILE_WIDTH : 0;
-  const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width, isLow, hasLongNames);
+  const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width).width;
   const layoutAbove = useCallback(
     (reserved: number) => {
       if (model === null || model === 'too large' || width === 0) return null;
@@ -129,15 +127,7 @@ export function Overview(): JSX.Element {
           <FileSheet />
         </div>
       )}
-      {!isStacked && (
-        <div
-          className={`flex flex-none flex-col justify-between ${isLow ? 'gap-1 pb-0.5 pl-2' : 'gap-2 py-1.5 pl-5'}`}
-          style={{ width: sidebar - fileWidth }}
-        >
-          <ServicesPanel hasAddMenu isLow={isLow} height={height - clients.extra} />
-          <ClientsBox form={isLow ? 'low' : 'box'} size={clients.size} hasControls={clients.hasControls} />
-        </div>
-      )}
+      {!isStacked && <Sidebar {...sidebarWidth(width)} height={height} />}
       <div
         className={
           isStacked ? 'relative isolate shrink-0 grow' : 'relative min-w-0 flex-1 overflow-x-hidden overflow-y-auto'
@@ -157,15 +147,15 @@ export function Overview(): JSX.Element {
           <ScrollCue inset={kept + (layout && layout.height > free ? listInset : 0)} />
           <BelowPicture kept={keepsService ? kept : null}>
             <div
-              className={`flex gap-1 bg-stage px-1 pb-0.5 ${barHeight > 0 && !keepsService ? 'sticky bottom-0 z-1' : ''}`}
+              className={`flex gap-1.5 bg-stage px-2 py-0.5 ${barHeight > 0 && !keepsService ? 'sticky bottom-0 z-1' : ''}`}
             >
-              <ClientsBox form="bar" />
+              <ClientsBar />
               {hasServiceBar && <ServicesBar />}
-              <AddMenu placement="top" size="small" className="h-auto! min-h-8 px-1.5!" />
+              <AddMenu placement="top" className="h-auto! min-h-8" />
             </div>
             {!hasServiceBar && (
-              <div className={`flex flex-col px-1 ${hasLesson ? 'py-0.5' : 'py-3'}`}>
-                <ServicesPanel hasAddMenu={false} isLow={hasLesson && !isPhone} hasHeader={!hidesFilter} />
+              <div className={`flex flex-col px-2 ${hasLesson ? 'py-0.5' : 'py-2'}`}>
+                <ServicesBelow hasHeader={!hidesFilter} />
               </div>
             )}
             {showsFile && (

@@ -29,22 +29,24 @@ export function useClientTimeout(): string {
 
 export const visitorsHint = (): string => t`They use the application, and notice what breaks.`;
 
-/** For the foot of the Clients box, in whose top corner it writes the rate. */
+/** While the slider is in use, its value covers the rate in the card's top corner, which follows only on release. */
+const MOVING_RATE =
+  'pointer-events-none invisible absolute top-1.5 right-2.5 w-20 bg-card text-right leading-6 font-semibold [:is(:active,:focus-visible)+&]:visible';
+
+/** For the foot of the Clients card. */
 export function ClientControls(): JSX.Element {
-  const hasVisitors = useVisitorSwitch() === 'on';
   return (
     <div data-control="clients" className="text-small">
       <AssumedCost />
-      <RateSlider textClassName="pointer-events-none absolute top-0.5 right-2.5 leading-6 text-t2 tabular-nums" />
-      <div className="-ml-1.5 flex flex-wrap-reverse">
-        <RushHourButton />
-        {hasVisitors && <VisitorsCheckbox className="h-6 gap-1 px-1.5" />}
+      <div className="mt-0.5 flex items-center gap-1">
+        <RateSlider textClassName={MOVING_RATE} />
+        <RushHourButton className="min-w-25" />
       </div>
     </div>
   );
 }
 
-/** Shows the rate, and opens the controls where there is no room for them. */
+/** Shows the rate, and opens all the clients' controls. */
 export function ClientRateButton(): JSX.Element | null {
   const current = rateText(useRate());
   if (!useCanFault()) return null;
@@ -57,6 +59,7 @@ export function ClientRateButton(): JSX.Element | null {
       aria-label={t`Request rate: ${current}`}
       title={t`Request rate`}
       placement="top end"
+      className="gap-0.5! px-1.5!"
       content={(close) => <OpenedControls close={close} />}
     >
       {current}
@@ -77,7 +80,7 @@ function OpenedControls({ close }: { close: () => void }): JSX.Element {
       <RushHourChoices onDone={close} />
       {canSwitch && (
         <div className="border-t border-line pt-1">
-          <VisitorsCheckbox className="h-6 gap-2 text-body phone:h-11" />
+          <VisitorsCheckbox />
           <p className="text-t2">{visitorsHint()}</p>
         </div>
       )}
@@ -88,7 +91,7 @@ function OpenedControls({ close }: { close: () => void }): JSX.Element {
 function RateSlider({ textClassName }: { textClassName: string }): JSX.Element {
   const rate = useRate();
   return (
-    <div className="flex items-center pr-1.5">
+    <div className="flex min-w-0 grow items-center pr-1.5">
       <Slider
         label={t`Request rate`}
         stops={RATES}
@@ -101,10 +104,14 @@ function RateSlider({ textClassName }: { textClassName: string }): JSX.Element {
   );
 }
 
-function VisitorsCheckbox({ className }: { className: string }): JSX.Element {
+function VisitorsCheckbox(): JSX.Element {
   const isVisiting = useCluster(({ snapshot }) => snapshot?.visitors?.mode === 'visiting');
   return (
-    <Checkbox checked={isVisiting} onChange={(isOn) => void switchVisitors(isOn)} className={className}>
+    <Checkbox
+      checked={isVisiting}
+      onChange={(isOn) => void switchVisitors(isOn)}
+      className="h-6 gap-2 text-body phone:h-11"
+    >
       {t`Visitors`}
     </Checkbox>
   );

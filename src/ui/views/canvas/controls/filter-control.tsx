@@ -9,7 +9,7 @@ import { useIsPhone } from '../../../state/breakpoints.ts';
 import { useFilter } from '../../../state/filter.ts';
 import { FilterForm } from './filter-form.tsx';
 
-export function FilterControl(): JSX.Element {
+export function FilterControl({ hasLabel = true }: { hasLabel?: boolean }): JSX.Element {
   const text = useFilter((state) => state.text.trim());
   const isPhone = useIsPhone();
   return (
@@ -20,11 +20,13 @@ export function FilterControl(): JSX.Element {
         size="small"
         icon={ListFilter}
         placement={isPhone ? 'bottom' : 'right top'}
-        aria-label={text ? t`Filter: ${text}` : undefined}
+        aria-label={text ? t`Filter: ${text}` : hasLabel ? undefined : t`Filter`}
         title={t`Filter nodes and services`}
         content={(close) => <FilterForm onDone={close} />}
       >
-        <span className={`max-w-14 truncate ${text ? 'font-semibold text-t1' : ''}`}>{text || t`Filter`}</span>
+        {text || hasLabel ? (
+          <span className={`max-w-14 truncate ${text ? 'font-semibold text-t1' : ''}`}>{text || t`Filter`}</span>
+        ) : undefined}
       </Popover>
       {text && (
         <CloseButton size="small" aria-label={t`Clear the filter`} onClick={() => useFilter.getState().setText('')} />

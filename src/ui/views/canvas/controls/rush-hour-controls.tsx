@@ -1,6 +1,6 @@
 /** The buttons that begin and end a rush hour, and the reasons why one cannot begin. */
 import { t } from '@lingui/core/macro';
-import { TrendingDown, TrendingUp } from 'lucide-react';
+import { TrendingUp } from 'lucide-react';
 import { type JSX, useId, useState } from 'react';
 import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';
@@ -19,7 +19,7 @@ import { singlePress } from '../../../components/single-press.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 
 /** Acts at once, unless there is a service to choose or a reason to give. */
-export function RushHourButton({ onDone }: { onDone?: () => void }): JSX.Element {
+export function RushHourButton({ onDone, className }: { onDone?: () => void; className?: string }): JSX.Element {
   const isOn = useCluster(({ snapshot }) => rushHourIn(snapshot) !== undefined);
   const [anchor, setAnchor] = useState<Element | null>(null);
   const close = (): void => setAnchor(null);
@@ -39,11 +39,11 @@ export function RushHourButton({ onDone }: { onDone?: () => void }): JSX.Element
       <Button
         {...singlePress}
         size="small"
-        icon={isOn ? TrendingDown : TrendingUp}
+        icon={isOn ? undefined : TrendingUp}
         tooltip={
           isOn ? t`Lowers the rate again. The replicas stay.` : t`Sends more requests than a service can answer.`
         }
-        className="grow"
+        className={className}
         onClick={({ currentTarget }) => press(currentTarget)}
       >
         {isOn ? t`End rush hour` : t`Rush hour`}
@@ -125,7 +125,7 @@ export function AssumedCost(): JSX.Element | null {
   if (!service || costMs === 0) return null;
   return (
     <p
-      className="text-caption tracking-tight text-t2"
+      className="text-small tracking-tight text-t3"
       data-hint={t`Rush hour assumes that a request to ${service} takes ${costMs} ms of CPU time.`}
     >
       {t`Assumed: ${costMs} ms per request`}

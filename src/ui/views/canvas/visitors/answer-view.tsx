@@ -5,6 +5,7 @@ import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import { itemCount } from '../../../../diagnosis/words/visits.ts';
 import type { SeenAnswer, VisitedApplication } from '../../../../protocol/visitors.ts';
 import { setPlaying } from '../../../actions/time-control.ts';
+import { well } from '../../../components/surfaces.ts';
 import { openPage } from '../../../state/asked-page.ts';
 import { useSettings } from '../../../state/settings.ts';
 import { ShareBar, versionShares } from './share-bar.tsx';
@@ -17,8 +18,8 @@ interface Props {
 export function AnswerView({ application, onOpen }: Props): JSX.Element {
   const { answer } = application;
   const hasBrowser = !useSettings(({ presentationMode }) => presentationMode);
-  const colours = answer?.outcome === 'bad' ? 'border-danger bg-danger-soft text-danger' : 'border-line2 bg-stage';
-  const frame = `relative flex h-11 w-full flex-col justify-center overflow-hidden rounded-control border px-1 text-center text-small ${colours}`;
+  const colours = answer?.outcome === 'bad' ? 'rounded-control bg-danger-soft text-danger' : well;
+  const frame = `relative flex h-10 w-full phone:h-11 flex-col justify-center overflow-hidden px-1 text-center text-small leading-4 ${colours}`;
   const content = answer && <Content answer={answer} versions={versionShares(application)} />;
   if (!answer || !hasBrowser) return <div className={frame}>{content}</div>;
   const hint = t`What a visitor sees. Open it in the Browser.`;
@@ -32,7 +33,7 @@ export function AnswerView({ application, onOpen }: Props): JSX.Element {
       type="button"
       data-hint={hint}
       aria-description={hint}
-      className={`${frame} hover:border-t1`}
+      className={`${frame} hover:inset-ring hover:inset-ring-t2`}
       onClick={open}
     >
       {content}
@@ -54,7 +55,7 @@ function Content({ answer, versions }: { answer: SeenAnswer; versions: SeenAnswe
   return (
     <>
       {parts ? <ShareBar parts={parts} /> : <span className="truncate">{text}</span>}{' '}
-      <span className="truncate font-bold">{foot || text}</span>
+      <span className="truncate font-semibold">{foot || text}</span>
     </>
   );
 }

@@ -1,34 +1,48 @@
 /** The visitors' remarks as lines of text. */
 
-import type { JSX } from 'react';
+import type { JSX, ReactNode } from 'react';
 import type { VisitedApplication } from '../../../../protocol/visitors.ts';
 import { briefRemarkOn, isTrouble, type Remark, remarksOn } from './remarks.ts';
 import { ShareBar, versionShares } from './share-bar.tsx';
+import { type Status, StatusLine, TONE_COLOURS } from './status-line.tsx';
 import { useApplicationName, useWaitText } from './use-visitors.ts';
 
-export const TROUBLE_TONE = 'font-bold tracking-tight text-danger';
+/** About how many characters fit on one line of the Clients card. */
+const LINE_CHARACTERS = 25;
 
-export const toneOf = (remark: Remark): string => (isTrouble(remark) ? TROUBLE_TONE : 'text-t2');
+function statusOf(remark: Remark, name: string | null = null): Status {
+  const { kind, text } = remark;
+  const tone = kind === 'works' ? 'good' : kind === 'slow' ? 'waiting' : isTrouble(remark) ? 'bad' : 'plain';
+  return { tone, text: name ? `${name}: ${text}` : text };
+}
 
-const named = (name: string | null, { text }: Remark): string => (name ? `${name}: ${text}` : text);
+export const toneOf = (remark: Remark): string => TONE_COLOURS[statusOf(remark).tone];
+
+interface LinesProps {
+  application: VisitedApplication;
+  className?: string;
+  /** Takes the second line if the remarks need only one. */
+  filler?: ReactNode;
+}
 
 /** In a box of fixed height, a remark that does not fit whole wraps into a column that is out of sight. */
-export function RemarkLines(props: { application: VisitedApplication; className?: string }): JSX.Element {
-  const name = useApplicationName(props.application);
-  const wait = useWaitText(props.application);
+export function RemarkLines({ application, className = '', filler }: LinesProps): JSX.Element {
+  const name = useApplicationName(application);
+  const lines = remarksOn(application, useWaitText(application)).map((remark, index) =>
+    statusOf(remark, index === 0 ? name : null),
+  );
   return (
-    <div className={`flex flex-col flex-wrap overflow-clip ${props.className ?? ''}`}>
-      {remarksOn(props.application, wait).map((remark, index) => (
+    <div className={`flex flex-col flex-wrap overflow-clip ${className}`}>
+      {lines.map((status, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a line keeps its element while its count changes.
-        <p key={index} className={`w-full wrap-anywhere ${toneOf(remark)}`}>
-          {named(index === 0 ? name : null, remark)}
-        </p>
+        <StatusLine key={index} {...status} />
       ))}
+      {lines.length === 1 && lines[0]!.text.length <= LINE_CHARACTERS && filler}
     </div>
   );
 }
 
-/** One line. The versions' shares take it while nothing is wrong, and otherwise underline it. */
+/** One remark. The versions' shares take its place while nothing is wrong, and otherwise underline it. */
 export function BriefRemark(props: { application: VisitedApplication; hasShares: boolean }): JSX.Element {
   const name = useApplicationName(props.application);
   const remark = briefRemarkOn(props.application, useWaitText(props.application));
@@ -36,9 +50,9 @@ export function BriefRemark(props: { application: VisitedApplication; hasShares:
   if (shares && !isTrouble(remark)) return <ShareBar parts={shares} />;
   return (
     <div className="relative">
-      <p className={`truncate leading-4.5 ${toneOf(remark)}`}>{named(name, remark)}</p>
+      <StatusLine {...statusOf(remark, name)} />
       {shares && (
-        <div className="absolute inset-x-0 -bottom-0.5">
+        <div className="absolute inset-x-0 -bottom-1">
           <ShareBar parts={shares} isThin />
         </div>
       )}

@@ -18,7 +18,7 @@ export function ShareBar({ parts, isThin = false }: { parts: Parts; isThin?: boo
   return (
     <span
       data-shares
-      className={`flex flex-none gap-px overflow-hidden rounded-sm bg-raise text-caption font-bold text-on-inverse ${isThin ? 'h-1' : 'h-4.5'}`}
+      className={`flex flex-none gap-px overflow-hidden rounded-tag bg-raise text-small font-semibold tracking-tight text-on-inverse ${isThin ? 'h-1' : 'h-4.5'}`}
     >
       {parts.map(({ label, value }, index) => {
         const percent = border(index + 1) - border(index);
@@ -27,7 +27,7 @@ export function ShareBar({ parts, isThin = false }: { parts: Parts; isThin?: boo
             <span
               // biome-ignore lint/suspicious/noArrayIndexKey: a page may repeat a label.
               key={index}
-              className={`flex min-w-min basis-0 flex-wrap justify-center gap-x-1 px-0.5 leading-4.5 ${FILLS[index % FILLS.length]}`}
+              className={`flex min-w-min basis-0 flex-wrap justify-center gap-x-[3px] px-px leading-4.5 ${FILLS[index % FILLS.length]}`}
               style={{ flexGrow: percent }}
             >
               {!isThin && (

@@ -2,9 +2,8 @@
 import { t } from '@lingui/core/macro';
 import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';
 import type { VisitedApplication } from '../../../../protocol/visitors.ts';
-import { withoutStack } from '../short-names.ts';
 
-/** Speaks of the service with the longest waits. Returns null if they are below a second, or no client is waiting. */
+/** Gives the median wait at the slowest service, or else its longest. Returns null if they are below a second, or no client is waiting. */
 export function waitText({ taskLoads, services, network }: Snapshot, application?: VisitedApplication): string | null {
   if (!taskLoads?.some(({ waiting }) => waiting > 0)) return null;
   const timeouts = network?.loads.flatMap(({ inFlight, timeout }) => (inFlight > 0 ? timeout / 1e6 : [])) ?? [];
@@ -17,15 +16,13 @@ export function waitText({ taskLoads, services, network }: Snapshot, application
         .filter((load) => load.service === service.id && !load.isWorker)
         .map(({ waiting, capacity }) => Math.floor(Math.min(patience, waiting / capacity)))
         .sort((a, b) => a - b);
-      return { service, median: waits[Math.floor(waits.length / 2)] ?? 0, longest: waits.at(-1) ?? 0 };
+      return { median: waits[Math.floor(waits.length / 2)] ?? 0, longest: waits.at(-1) ?? 0 };
     })
     .sort((a, b) => b.median - a.median || b.longest - a.longest);
   if (!worst?.longest) return null;
   const seconds = worst.median || worst.longest;
-  if (services.every((one) => one === worst.service || one.ports.length === 0))
-    return worst.median ? t`Half wait ${seconds} s or more` : t`Some wait ${seconds} s`;
-  const service = withoutStack(worst.service);
-  return worst.median ? t`Half wait ≥ ${seconds} s for ${service}` : t`Some wait ${seconds} s for ${service}`;
+  if (application) return worst.median ? t`Visitors wait ${seconds} s` : t`Some visitors wait ${seconds} s`;
+  return worst.median ? t`Requests wait ${seconds} s` : t`Some requests wait ${seconds} s`;
 }
 
 /** A service without a port may be called by those that are visited. */

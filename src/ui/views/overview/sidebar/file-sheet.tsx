@@ -32,9 +32,9 @@ export function FileSheet(): JSX.Element {
       {entries.map(({ name, image, replicas, drift, applied }) => (
         <div key={name} className="grid">
           <code className="font-bold">{name}:</code>
-          {image && <code className="pl-2 text-caption">{`image: ${shortImage(image)}`}</code>}
+          {image && <code className="pl-2 text-small">{`image: ${shortImage(image)}`}</code>}
           {replicas !== undefined && (
-            <code className="pl-2 text-caption">
+            <code className="pl-2 text-small">
               deploy:<b className="block pl-2 text-small">{`replicas: ${replicas}`}</b>
             </code>
           )}
@@ -60,7 +60,7 @@ function IgnoredKeys({ service }: { service: string }): JSX.Element | null {
     <p className="mt-1 grid rounded-control bg-danger-soft px-2 py-1 text-danger">
       <b>{t`Ignored by Swarm`}</b>
       {keys.map((key) => (
-        <s key={key} className="font-mono text-caption">
+        <s key={key} className="font-mono text-small">
           {key}
         </s>
       ))}

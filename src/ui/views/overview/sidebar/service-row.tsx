@@ -1,4 +1,4 @@
-/** One service in the sidebar: its colour, name, image and replica count, between the buttons that scale it. */
+/** One service: its colour, its name, and its replica count between the buttons that scale it. Slots and image follow below. */
 import { t } from '@lingui/core/macro';
 import { ArrowUpCircle, Minus, Plus, Undo2 } from 'lucide-react';
 import { Fragment, type JSX, memo } from 'react';
@@ -15,51 +15,35 @@ import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { wordsOf } from '../../canvas/short-names.ts';
 import { shortImage } from '../model/tiles.ts';
 import { markStyle } from '../parts/hue-mark.ts';
-import { ROW_CHARACTERS } from './sidebar-width.ts';
-import { type SlotPlace, SlotStrip } from './slot-strip.tsx';
+import type { RowDetails } from './sidebar-plan.ts';
+import { SlotStrip } from './slot-strip.tsx';
 import { useFailuresNote, useServiceStatus } from './use-service-status.ts';
 
-/** A `detailed` row always names the image and the ports, and takes the height that they need. A `line` has no image. */
-export type RowForm = 'card' | 'row' | 'line' | 'detailed';
-
-interface Props {
+interface Props extends RowDetails {
   service: ServiceView;
   /** Its name without the prefix that the list has already written. */
   label: string;
-  form: RowForm;
   isFailing: boolean;
-  slots: SlotPlace;
 }
 
-/** About how many characters fit on the first line of a card. */
-const CARD_CHARACTERS = 21;
-/** The icon and frame of the button for a new version take the room of this many. */
-const BUTTON_CHARACTERS = 5;
-/** From here on, counts need smaller type to fit between the buttons. */
-const LONG_COUNT = 1000;
+/** About how many characters fit on a line of the name, and on the line that the image shares with a note. */
+const CHARACTERS = { name: 12, image: 25 } as const;
 
-/** Shortens an image by its registry and then its tag. If it still does not fit, it is left to the tooltip. */
-function imageLabel(image: string, room: number): string {
-  const short = shortImage(image).replace(/:latest$/, '');
-  return [short, short.split(':')[0]!].find((label) => label.length <= room) ?? '';
-}
-
-export const ServiceRow = memo(function ServiceRow({ service, label, form, isFailing, slots }: Props): JSX.Element {
-  const isCompact = form !== 'card';
+export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
+  const { service, label, isFailing, slots, hasImage, isTight } = props;
   const { id, name, image, desired, mode } = service;
   const ref: ObjectRef = `service:${id}`;
   const isSelected = useCluster(({ selection, picked }) => selection === ref || picked.includes(ref));
-  const isScalable = useCanChange() && (mode === 'replicated' || mode === 'replicated-job');
+  const hidesScale = useHiddenParts(({ hidden }) => hidden.includes('scale'));
+  const isScalable = useCanChange() && !hidesScale && (mode === 'replicated' || mode === 'replicated-job');
   const status = useServiceStatus(service);
   const summary = `${name}: ${status.summary}`;
   const failures = useFailuresNote(service);
   // An incident hides why tasks are missing.
   const note = useCluster((state) => state.withheld !== null) ? '' : status.note || failures;
+  const noteColour = isFailing || note === failures ? 'text-danger' : 'text-t3';
   const { select, setHover, openMenu } = useCluster.getState();
-  const size = isCompact ? 'small' : 'medium';
-  const variant = isCompact ? 'quiet' : 'default';
-  const cardCountSize = desired >= LONG_COUNT ? 'text-small' : 'text-large';
-  const noteColour = isFailing || note === failures ? 'text-danger' : 'text-t2';
+  const stepper = { 'data-control': 'scale', size: 'small', variant: isTight ? 'quiet' : 'default' } as const;
   return (
     <li
       aria-label={summary}
@@ -69,103 +53,109 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
         event.preventDefault();
         openMenu(ref, event.clientX, event.clientY);
       }}
-      className={`relative flex ${isSelected ? 'bg-raise' : ''} ${
-        isCompact
-          ? 'box-content items-center gap-0.5 pl-1.5 phone:min-h-13 phone:pr-1'
-          : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 phone:flex-row phone:items-center phone:gap-3 phone:py-1'
-      } ${isCompact || isSelected ? '' : 'bg-card'} ${isCompact && slots === 'below' ? 'flex-wrap pb-1' : ''}`}
+      className={`rounded-control px-1.5 phone:py-0.5 ${hasImage ? 'not-last:mb-1.5' : ''} ${isSelected ? 'bg-accent-soft' : ''}`}
     >
-      <div
-        data-ref-box={!isCompact || undefined}
-        className={isCompact ? 'contents' : 'flex min-w-0 grow items-center gap-1.5'}
-      >
+      <div className="flex items-center">
         <Tooltip content={[summary, note, image].filter(Boolean).join(' · ')}>
           <button
             type="button"
             data-ref={ref}
             aria-pressed={isSelected}
             onClick={() => select(ref)}
-            className={`flex min-w-0 grow items-center gap-1.5 rounded-control text-left phone:min-h-11 ${isCompact ? 'basis-0' : ''} ${isCompact && form !== 'line' ? 'min-h-7.5' : 'min-h-6'}`}
+            className={`flex min-w-0 grow items-center gap-1.5 rounded-tag text-left phone:min-h-11 ${isTight ? 'min-h-6' : 'min-h-7'}`}
           >
-            <Swatch hueIndex={service.hueIndex} />
-            {isCompact ? (
-              <RowLabel service={service} label={label} note={note} isFailing={isFailing} form={form} />
-            ) : (
-              <span className="min-w-0 text-lens leading-tight font-bold wrap-anywhere">
+            <Chip hueIndex={service.hueIndex} />
+            <span className="grid min-w-0 text-small leading-[13px]">
+              <b className={`wrap-anywhere ${hasImage ? 'text-body leading-3.5' : ''}`}>
                 <BreakableName name={label} />
-              </span>
-            )}
+              </b>{' '}
+              {note && !hasImage && label.length <= CHARACTERS.name && (
+                <span
+                  className={`overflow-x-clip tracking-tight text-ellipsis whitespace-nowrap min-w-0 ${noteColour}`}
+                >
+                  {note}
+                </span>
+              )}
+            </span>
           </button>
         </Tooltip>
-        {!isCompact && <Version service={service} room={CARD_CHARACTERS - label.length} />}
-      </div>
-      <div className="flex flex-none items-center justify-between">
         {isScalable && (
           <Button
-            data-control="scale"
+            {...stepper}
             data-destructive
             icon={Minus}
-            variant={variant}
-            size={size}
             aria-label={t`Scale down ${name}`}
             disabled={desired === 0}
             onClick={() => void perform({ type: 'scale', service: id, by: -1 })}
           />
         )}
-        <span
-          className={`grid grow content-center text-center ${isCompact ? `min-w-6 phone:min-w-14 ${isScalable ? '' : 'pr-1.5'}` : 'h-8 phone:w-28'}`}
+        <b
+          className={`min-w-8 flex-none px-0.5 text-center text-small whitespace-nowrap phone:min-w-12 ${isFailing ? 'text-danger' : ''}`}
         >
-          <span
-            className={`font-bold whitespace-nowrap ${isFailing ? 'text-danger' : ''} ${isCompact ? 'text-small' : `${cardCountSize} leading-[18px]`}`}
-          >
-            {status.figure}
-          </span>{' '}
-          {!isCompact && note && <span className={`truncate text-caption leading-[14px] ${noteColour}`}>{note}</span>}
-        </span>
+          {status.figure}
+        </b>
         {isScalable && (
           <Button
-            data-control="scale"
+            {...stepper}
             icon={Plus}
-            variant={variant}
-            size={size}
             aria-label={t`Scale up ${name}`}
             onClick={() => void perform({ type: 'scale', service: id, by: 1 })}
           />
         )}
       </div>
-      <SlotStrip service={service} place={slots} isInCard={!isCompact} />
+      {slots !== 'none' && <SlotStrip service={service} isNumbered={slots === 'numbered'} />}
+      {hasImage && (
+        <div className="flex min-h-6 flex-wrap items-center justify-between gap-x-2 text-small text-t3">
+          <Version service={service} room={CHARACTERS.image - note.length} />{' '}
+          {note && <span className={noteColour}>{note}</span>}
+        </div>
+      )}
     </li>
   );
 });
 
+/** Shortens an image by its registry and then its tag. If it still does not fit, it is left to the tooltip. */
+function imageLabel(image: string, room: number): string {
+  const short = shortImage(image).replace(/:latest$/, '');
+  return [short, short.split(':')[0]!].find((label) => label.length <= room) ?? '';
+}
+
 /** The image, which is also the button for a new version. A lesson hides that together with Add. */
-function Version({
-  service: { id, name, image, updateStatus },
-  room,
-}: {
-  service: ServiceView;
-  room: number;
-}): JSX.Element {
+function Version({ service, room }: { service: ServiceView; room: number }): JSX.Element {
+  const { id, name, image, updateStatus } = service;
   const isHidden = useHiddenParts(({ hidden }) => hidden.includes('add'));
-  if (!useCanFault() || isHidden)
-    return <span className="flex-none text-caption text-t2">{imageLabel(image, room)}</span>;
+  if (!useCanFault()) return <ImageAndPorts service={service} />;
+  if (isHidden) return <span>{imageLabel(image, room)}</span>;
   const isStuck = updateStatus?.state === 'paused';
   const action = isStuck ? t`Roll back ${name}, or roll out another version` : t`Roll out a new version of ${name}`;
-  const fits = room - BUTTON_CHARACTERS;
   const back = t`Roll back`;
-  const saysBack = isStuck && back.length <= fits;
+  const saysBack = isStuck && back.length <= room;
   return (
     <Button
       size="small"
+      variant={isStuck ? 'inviting' : 'quiet'}
       icon={isStuck ? Undo2 : ArrowUpCircle}
       aria-label={`${action} (${shortImage(image)})`}
       tooltip={action}
       data-fact={saysBack ? undefined : true}
-      className="px-1! text-caption!"
+      className="-ml-0.5 px-1!"
       onClick={() => openForm({ kind: 'rollout', service: id })}
     >
-      {saysBack ? back : imageLabel(image, fits)}
+      {saysBack ? back : imageLabel(image, room)}
     </Button>
+  );
+}
+
+/** A watched swarm's images are never shortened by their tag, and take the height that they need. */
+function ImageAndPorts({ service: { image, ports } }: { service: ServiceView }): JSX.Element {
+  const published = ports
+    .filter((one) => one.published > 0)
+    .map((one) => `${one.published}${one.protocol === 'tcp' ? '' : `/${one.protocol}`}`);
+  const port = [...new Set(published)].join(', ');
+  return (
+    <>
+      <span className="wrap-anywhere">{shortImage(image)}</span> {port && <span>{t`Port ${port}`}</span>}
+    </>
   );
 }
 
@@ -184,44 +174,20 @@ function BreakableName({ name }: { name: string }): JSX.Element {
   );
 }
 
-interface RowLabelProps extends Pick<Props, 'service' | 'label' | 'form' | 'isFailing'> {
-  note: string;
-}
-
-/** A long name takes the line of the image, and of a note unless the service is failing. */
-function RowLabel({ service: { image, ports }, label, note, isFailing, form }: RowLabelProps): JSX.Element {
-  const isDetailed = form === 'detailed';
-  const isShort = label.length <= ROW_CHARACTERS;
-  const published = ports
-    .filter((one) => one.published > 0)
-    .map((one) => `${one.published}${one.protocol === 'tcp' ? '' : `/${one.protocol}`}`);
-  const port = [...new Set(published)].join(', ');
-  return (
-    <span className={`grid min-w-0 text-caption leading-[15px] text-t2 wrap-anywhere ${isDetailed ? 'py-1' : ''}`}>
-      <span className={`leading-[15px] font-bold text-t1 ${isShort || isDetailed ? 'text-small' : ''}`}>
-        <BreakableName name={label} />
-      </span>{' '}
-      {isDetailed ? (
-        <span className="flex flex-wrap gap-x-2">
-          <span>{shortImage(image)}</span> {port && <span>{t`Port ${port}`}</span>}
-        </span>
-      ) : (
-        isShort && !note && form !== 'line' && <span>{imageLabel(image, ROW_CHARACTERS + 1)}</span>
-      )}{' '}
-      {note && (isShort || isFailing || isDetailed) && <span className={isFailing ? 'text-danger' : ''}>{note}</span>}
-    </span>
-  );
-}
-
-function Swatch({ hueIndex }: { hueIndex: number }): JSX.Element {
+function Chip({ hueIndex }: { hueIndex: number }): JSX.Element {
   const { fill, edge, ink } = serviceIdentity(
     hueIndex,
     useCluster((state) => state.theme),
   );
   return (
     <span
-      className="overview-marked relative size-3.5 flex-none rounded-[3px] border"
-      style={{ background: fill, borderColor: edge, color: ink, ...markStyle(hueIndex) }}
+      className="overview-marked relative size-4.5 flex-none rounded-tag border"
+      style={{
+        background: fill,
+        borderColor: `color-mix(in srgb, ${edge} 45%, transparent)`,
+        color: ink,
+        ...markStyle(hueIndex),
+      }}
     />
   );
 }

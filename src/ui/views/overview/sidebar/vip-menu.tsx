@@ -1,31 +1,27 @@
 /** Lists the services' virtual IPs. Each opens into a node's list of backends. */
 import { t } from '@lingui/core/macro';
+import { Split } from 'lucide-react';
 import type { JSX } from 'react';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { openDrawing } from '../../../state/drawings.ts';
-import { useFilter } from '../../../state/filter.ts';
 import { callsOf } from '../../canvas/backends/calls.ts';
 import { subjectOf } from '../../canvas/backends/subject.ts';
 
 export function VipMenu(): JSX.Element | null {
   const hasVips = useCluster(({ snapshot }) => snapshot?.network && snapshot.services.some(({ networks }) => networks));
-  // An active filter needs the whole line.
-  const isFiltered = useFilter(({ text }) => text.trim() !== '');
-  if (!hasVips || isFiltered) return null;
+  if (!hasVips) return null;
   return (
     <Menu
       data-vips
       data-layer="network"
       variant="quiet"
       size="small"
-      chevron={false}
-      className="ml-auto"
+      icon={Split}
+      aria-label={t`VIPs`}
       tooltip={t`Show the backends behind a virtual IP`}
       sections={sections}
-    >
-      {t`VIPs`}
-    </Menu>
+    />
   );
 }
 

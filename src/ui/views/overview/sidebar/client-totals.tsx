@@ -1,48 +1,42 @@
-/** The title of the Clients box while there are visitors. It opens every application's answer, state and totals. */
+/** The title of Clients. It opens the totals, the curve of waiting times, and every visited application's answer and state. */
 import { t } from '@lingui/core/macro';
-import { ChevronRight } from 'lucide-react';
-import { type JSX, useState } from 'react';
+import { Users } from 'lucide-react';
+import type { JSX } from 'react';
 import { visitName } from '../../../../diagnosis/words/visits.ts';
 import type { VisitView } from '../../../../protocol/visitors.ts';
-import { AnchoredPopover } from '../../../components/popover.tsx';
+import { Popover } from '../../../components/popover.tsx';
 import { AnswerView } from '../../canvas/visitors/answer-view.tsx';
 import { RemarkLines } from '../../canvas/visitors/remark-lines.tsx';
 import { useApplications } from '../../canvas/visitors/use-visitors.ts';
 import { RequestCounters } from './request-counters.tsx';
+import { WaitCurve } from './wait-curve.tsx';
 
-/** Its target covers the remarks below it too. */
-export function TotalsButton(): JSX.Element {
-  const [anchor, setAnchor] = useState<Element | null>(null);
-  const close = (): void => setAnchor(null);
+export function TotalsButton({ hasIcon }: { hasIcon: boolean }): JSX.Element {
   const title = t`Clients: totals`;
   return (
-    <>
-      <button
-        type="button"
-        aria-label={title}
-        aria-haspopup="dialog"
-        aria-expanded={anchor !== null}
-        data-hint={t`Simulated users outside the swarm. Show their totals.`}
-        className="flex h-6 items-center after:absolute after:inset-0 hover:underline phone:-mb-5 phone:h-11 phone:pb-5"
-        onClick={({ currentTarget }) => setAnchor(currentTarget)}
-      >
-        {t`Clients`}
-        <ChevronRight size={14} aria-hidden="true" className="text-t2" />
-      </button>
-      {anchor && (
-        <AnchoredPopover anchor={anchor} title={title} placement="top start" onClose={close}>
-          <Totals close={close} />
-        </AnchoredPopover>
-      )}
-    </>
+    <Popover
+      data-fact
+      variant="quiet"
+      size="small"
+      icon={hasIcon ? Users : undefined}
+      aria-label={title}
+      tooltip={t`Simulated users outside the swarm. Show their totals.`}
+      title={title}
+      placement="top start"
+      className="px-1.5!"
+      content={(close) => <Totals close={close} />}
+    >
+      <b className="text-body text-t1">{t`Clients`}</b>
+    </Popover>
   );
 }
 
 function Totals({ close }: { close: () => void }): JSX.Element {
   return (
     <div className="grid w-72 grid-cols-1 gap-2 text-small tabular-nums">
-      <div className="flex justify-between gap-3">
+      <div>
         <b>{t`Requests`}</b> <RequestCounters />
+        <WaitCurve className="mt-1 h-12" />
       </div>
       {useApplications().map((application) => {
         const { id, stack, isPlain, visits } = application;

@@ -1,0 +1,33 @@
+/** Says that the managers count tasks that no longer run. It is shown only while their belief differs from the truth. */
+import { t } from '@lingui/core/macro';
+import { Crown } from 'lucide-react';
+import type { JSX } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { Tag } from '../../../components/tag.tsx';
+import { type ClusterState, useCluster } from '../../../state/cluster-store.ts';
+import { useHiddenParts } from '../../../state/hidden-parts.ts';
+import { dockerRemark, statusIn } from '../../../state/service-status.ts';
+
+export function BeliefTag(): JSX.Element | null {
+  const [text, hint] = useCluster(useShallow(beliefOf));
+  const isHidden = useHiddenParts(({ hidden }) => hidden.includes('managers'));
+  if (!text || isHidden) return null;
+  return (
+    <Tag tone="accent" data-hint={hint} className="mx-2.5 mt-1 mb-1 h-5 flex-none">
+      <Crown size={13} aria-hidden="true" className="flex-none" />
+      {text}
+    </Tag>
+  );
+}
+
+function beliefOf({ snapshot, withheld }: ClusterState): [text?: string, hint?: string] {
+  // An incident hides why tasks are missing.
+  if (!snapshot || withheld) return [];
+  const overcounted = snapshot.services.filter((service) => {
+    const { count, isFailing } = statusIn(snapshot, service);
+    return isFailing && service.completed === undefined && count < service.running;
+  });
+  if (overcounted.length === 0) return [];
+  const countsAll = overcounted.every(({ running, desired }) => running >= desired);
+  return [countsAll ? t`Swarm still counts all` : t`Swarm still counts more`, dockerRemark(snapshot, overcounted[0]!)];
+}

@@ -1,0 +1,60 @@
+/** Says how things are for the clients at the moment that is shown. Requests that end later have no say in whether one fails. */
+import { plural, t } from '@lingui/core/macro';
+import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
+import type { Micros } from '../../../../protocol/events.ts';
+import type { LoadView } from '../../../../protocol/network-view.ts';
+import { LONG_WAIT, type RequestHistory } from '../../../../protocol/request-history.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { requestTotal } from '../../../state/request-count.ts';
+import type { Status } from '../../canvas/visitors/status-line.tsx';
+import { waitText } from '../../canvas/visitors/wait-text.ts';
+
+const SECOND: Micros = 1_000_000;
+/** "Now" reaches this far back. It is longer if the clients need longer to call each of their targets once. */
+const WINDOW = { least: 5 * SECOND, most: 30 * SECOND } as const;
+
+export function clientStatus(snapshot: Snapshot, history: RequestHistory): Status {
+  const { now, services, network } = snapshot;
+  const loads = network?.loads ?? [];
+  const ended = requestTotal(snapshot, 'answered') + requestTotal(snapshot, 'failed');
+  const hasPorts = services.some(({ ports }) => ports.length > 0);
+  const sending = loads.filter(({ running, targets }) => running && targets.length > 0);
+  if (sending.length === 0 && loads.every(({ inFlight }) => inFlight === 0)) {
+    if (!hasPorts && !hasNoRunningManager(snapshot)) return { tone: 'plain', text: t`No service has a port` };
+    return { tone: 'plain', text: loads.some(({ running }) => running) ? t`Nothing to call` : t`No steady traffic` };
+  }
+  const failure = failureText(history, loads, now, windowOf(sending));
+  if (failure) return { tone: 'bad', text: failure };
+  const wait = waitText(snapshot);
+  if (wait) return { tone: 'waiting', text: wait };
+  if (loads.some((load) => isOverdue(load, now))) return { tone: 'waiting', text: t`Some requests hang` };
+  return ended > 0 ? { tone: 'good', text: t`No request fails` } : { tone: 'plain', text: t`No answer yet` };
+}
+
+function windowOf(sending: readonly LoadView[]): Micros {
+  const rounds = sending.map(({ targets, perSecond }) => (targets.length / perSecond) * SECOND);
+  return Math.min(WINDOW.most, Math.max(WINDOW.least, ...rounds));
+}
+
+const isOverdue = ({ overall, waitingSentAt }: LoadView, now: Micros): boolean =>
+  Math.min(overall?.waiting[0]?.sentAt ?? now, waitingSentAt?.[0] ?? now) <= now - LONG_WAIT;
+
+/** Requests count when they end, because of those that have just been sent only the quick ones are known. */
+function failureText(history: RequestHistory, loads: readonly LoadView[], now: Micros, window: Micros): string | null {
+  const recent = history.groups.filter(({ first }) => first.endedAt > now - window && first.endedAt <= now);
+  const all = recent.reduce((sum, { count }) => sum + count, 0);
+  const failed = recent.reduce((sum, { outcome, count }) => sum + (outcome === 'failed' ? count : 0), 0);
+  if (failed === 0 && !loads.some(({ failures }) => failures.some(({ lastAt }) => lastAt > now - window))) return null;
+  // A long run's intervals are too coarse for a share.
+  return failed === 0 || 2 * history.interval > window ? t`Requests fail` : shareText(failed / all);
+}
+
+/** Rounds a share of failures to the nearest simple fraction. */
+export function shareText(share: number): string {
+  if (share === 1) return t`Every request fails`;
+  if (share > 0.85) return t`Most requests fail`;
+  const error = (of: number): number => Math.abs(Math.round(share * of) / of - share);
+  const of = share < 0.2 ? Math.round(1 / share) : [2, 3, 4, 5].sort((a, b) => error(a) - error(b))[0]!;
+  const count = Math.round(share * of);
+  return plural(count, { one: `# in ${of} requests fails`, other: `# in ${of} requests fail` });
+}

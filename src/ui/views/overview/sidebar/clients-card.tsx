@@ -1,0 +1,138 @@
+/** The clients outside the swarm: how things are for them now, what the visitors see, and the totals. */
+
+import { t } from '@lingui/core/macro';
+import { UserPlus } from 'lucide-react';
+import { type JSX, memo, useMemo } from 'react';
+import { switchVisitors, useCanFault } from '../../../actions/quick-actions.ts';
+import { Button } from '../../../components/button.tsx';
+import { card } from '../../../components/surfaces.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { useHiddenParts } from '../../../state/hidden-parts.ts';
+import { useRequestHistory } from '../../../state/request-history.ts';
+import { ClientControls, ClientRateButton, visitorsHint } from '../../canvas/controls/client-controls.tsx';
+import { useElementSize } from '../../canvas/element-size.ts';
+import { AnswerView } from '../../canvas/visitors/answer-view.tsx';
+import { BriefRemark, RemarkLines } from '../../canvas/visitors/remark-lines.tsx';
+import { StatusLine } from '../../canvas/visitors/status-line.tsx';
+import { useShownApplication, useVisitorSwitch } from '../../canvas/visitors/use-visitors.ts';
+import { clientStatus } from './client-status.ts';
+import { TotalsButton } from './client-totals.tsx';
+import { RequestCounters } from './request-counters.tsx';
+import type { ClientsDetails } from './sidebar-plan.ts';
+import { WaitCurve } from './wait-curve.tsx';
+
+export function ClientsCard({ details, hasCurve }: { details: ClientsDetails; hasCurve: boolean }): JSX.Element {
+  const { hasVisitors, hasControls } = details;
+  const application = useShownApplication();
+  const isOffered = useIsOffered();
+  return (
+    <section
+      data-layer="network"
+      data-clients
+      aria-label={t`Clients`}
+      className={`relative flex flex-none flex-col px-2.5 py-1.5 ${card}`}
+    >
+      <div className="-mx-1.5 flex items-center">
+        <h2 className="mr-auto flex">
+          <TotalsButton hasIcon={!isOffered || hasVisitors} />
+        </h2>
+        {isOffered && !hasVisitors && <Offer hasLabel={false} />}
+        <ClientRateButton />
+      </div>
+      {!application ? (
+        <>
+          <CurrentStatus />
+          <RequestCounters />
+        </>
+      ) : hasVisitors ? (
+        <>
+          <div className="mt-0.5 mb-1">
+            <AnswerView application={application} />
+          </div>
+          <RemarkLines application={application} className="h-9" filler={<RequestCounters />} />
+        </>
+      ) : (
+        <BriefRemark application={application} hasShares />
+      )}
+      {hasCurve && <WaitCurve className="my-0.5 h-6" />}
+      {isOffered && hasVisitors && <Offer hasLabel className="mt-1" />}
+      {hasControls && <ClientControls />}
+    </section>
+  );
+}
+
+/** From these widths on, the bar has the answer beside its words. The rate's button needs more. */
+const WIDE_BAR = { withRate: 440, withoutRate: 340 } as const;
+
+/** The same on its side, for the bar under the picture. */
+export const ClientsBar = memo(function ClientsBar(): JSX.Element | null {
+  return useCanFault() ? <Bar /> : null;
+});
+
+function Bar(): JSX.Element {
+  const [box, { width }] = useElementSize<HTMLElement>('border');
+  const application = useShownApplication();
+  const isOffered = useIsOffered();
+  const hasRate = !useHiddenParts(({ hidden }) => hidden.includes('clients'));
+  const isWide = width >= WIDE_BAR[hasRate ? 'withRate' : 'withoutRate'];
+  return (
+    <section
+      ref={box}
+      data-layer="network"
+      data-clients
+      aria-label={t`Clients`}
+      className={`flex h-11.5 min-w-0 grow basis-0 items-center gap-0.5 px-0.5 ${card}`}
+    >
+      <h2 className="flex">
+        <TotalsButton hasIcon={false} />
+      </h2>
+      <div className="min-w-0 grow basis-0">
+        {application ? (
+          <BriefRemark application={application} hasShares={!isWide} />
+        ) : (
+          <>
+            <CurrentStatus />
+            <RequestCounters isBrief={!isWide} />
+          </>
+        )}
+      </div>
+      {isWide && application && (
+        <div className="w-2/5 max-w-64 flex-none">
+          <AnswerView application={application} />
+        </div>
+      )}
+      {isWide && !application && <WaitCurve className="mr-2 h-7 max-w-1/4" />}
+      {isOffered && isWide && <Offer hasLabel={false} />}
+      {hasRate && <ClientRateButton />}
+    </section>
+  );
+}
+
+function useIsOffered(): boolean {
+  const isHidden = useHiddenParts(({ hidden }) => hidden.includes('clients'));
+  return useVisitorSwitch() === 'off' && !isHidden;
+}
+
+function CurrentStatus(): JSX.Element | null {
+  const snapshot = useCluster((state) => state.snapshot);
+  const history = useRequestHistory();
+  const status = useMemo(() => snapshot && clientStatus(snapshot, history), [snapshot, history]);
+  return status && <StatusLine {...status} className="py-px" />;
+}
+
+function Offer({ hasLabel, className }: { hasLabel: boolean; className?: string }): JSX.Element {
+  const label = t`Send visitors`;
+  return (
+    <Button
+      data-control="clients"
+      size="small"
+      icon={UserPlus}
+      aria-label={label}
+      tooltip={hasLabel ? visitorsHint() : `${label}. ${visitorsHint()}`}
+      className={className}
+      onClick={() => void switchVisitors(true)}
+    >
+      {hasLabel ? label : undefined}
+    </Button>
+  );
+}

@@ -1,0 +1,23 @@
+/**
+ * The clients' waiting time over the last minute: the longest among the requests that have just ended. It goes by their end,
+ * because of those that have just been sent only the quick ones are known, and every overload would seem to be over.
+ */
+import type { Micros } from '../../../../protocol/events.ts';
+import { type RequestHistory, waitOf } from '../../../../protocol/request-history.ts';
+
+const SPAN: Micros = 60_000_000;
+const POINTS = 31;
+
+/** Returns evenly spaced waits, of which the last is at `now`. It is empty unless a request has met a task with a CPU cost. */
+export function recentWaits({ groups, interval }: RequestHistory, now: Micros): Micros[] {
+  const step = SPAN / (POINTS - 1);
+  const window = Math.max(step, 2 * interval);
+  const requests = groups.flatMap(({ longest }) =>
+    longest && longest.endedAt <= now && longest.endedAt > now - SPAN - window ? longest : [],
+  );
+  if (requests.length === 0) return [];
+  return Array.from({ length: POINTS }, (_, index) => {
+    const at = now - SPAN + index * step;
+    return Math.max(0, ...requests.filter(({ endedAt }) => endedAt <= at && endedAt > at - window).map(waitOf));
+  });
+}

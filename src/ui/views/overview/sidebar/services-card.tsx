@@ -1,0 +1,116 @@
+/** The card of services, with the buttons that scale them and the Add menu. */
+
+import { t } from '@lingui/core/macro';
+import { Plus } from 'lucide-react';
+import { type ComponentProps, type JSX, memo } from 'react';
+import type { ServiceView } from '../../../../protocol/snapshot.ts';
+import { additions } from '../../../actions/additions.ts';
+import { perform } from '../../../actions/effects.ts';
+import { useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
+import { Menu, type MenuSection } from '../../../components/menu.tsx';
+import { card } from '../../../components/surfaces.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { useFilter, useFiltered } from '../../../state/filter.ts';
+import { useHiddenParts } from '../../../state/hidden-parts.ts';
+import { FilterControl } from '../../canvas/controls/filter-control.tsx';
+import { BeliefTag } from './belief-tag.tsx';
+import { ServiceList } from './service-list.tsx';
+import { FEW_SERVICES, type RowDetails } from './sidebar-plan.ts';
+import { VipMenu } from './vip-menu.tsx';
+
+const noServices: readonly ServiceView[] = [];
+
+/** A longer label of Add, as in German, needs the room of its icon. */
+const SHORT_LABEL = 6;
+
+interface Props {
+  details: RowDetails;
+  hasAddMenu: boolean;
+  hasBelief: boolean;
+  /** The title and the filter are shown. */
+  hasHeader?: boolean;
+}
+
+export function ServicesCard({ details, hasAddMenu, hasBelief, hasHeader = true }: Props): JSX.Element {
+  const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
+  const hidesAdd = useHiddenParts(({ hidden }) => hidden.includes('add'));
+  // An active filter shows its text, and needs the title's room.
+  const isFiltered = useFilter(({ text }) => text.trim() !== '');
+  return (
+    <section
+      data-layer="tasks"
+      aria-label={t`Services`}
+      className={`flex min-h-0 flex-col ${hasHeader ? 'py-1.5' : 'py-1'} ${card}`}
+    >
+      <div hidden={!hasHeader} className="mb-0.5 flex flex-none flex-wrap items-center justify-end pr-1 pl-2.5">
+        <h2 className={isFiltered ? 'sr-only' : 'mr-auto text-small font-semibold text-t2'}>{t`Services`}</h2>
+        <FilterControl hasLabel={false} />
+        {!isFiltered && <VipMenu />}
+        {hasAddMenu && !hidesAdd && <AddMenu variant="quiet" placement="right top" className="px-1.5! text-accent!" />}
+      </div>
+      {services.length === 0 ? <NoServices /> : <ServiceList services={services} details={details} />}
+      {hasBelief && <BeliefTag />}
+    </section>
+  );
+}
+
+/** The card under a stacked picture. The page scrolls there, so only the number of services limits their details. */
+export const ServicesBelow = memo(function ServicesBelow({ hasHeader }: { hasHeader: boolean }): JSX.Element {
+  const isFew = useCluster(({ snapshot }) => (snapshot?.services.length ?? 0) <= FEW_SERVICES);
+  const isWatched = !useCanFault();
+  const details: RowDetails = { slots: 'thin', hasImage: isFew || isWatched, isTight: false };
+  return <ServicesCard details={details} hasAddMenu={false} hasBelief hasHeader={hasHeader} />;
+});
+
+/** The services side by side, for the bar under a talk's picture. */
+export const ServicesBar = memo(function ServicesBar(): JSX.Element | null {
+  const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
+  if (services.length === 0) return null;
+  return (
+    <section
+      data-layer="tasks"
+      // More services have to be scrolled, which a class cannot do.
+      data-speaker-only={services.length > FEW_SERVICES || undefined}
+      aria-label={t`Services`}
+      className={`grid h-11.5 w-[45%] flex-none *:content-center-safe [&_h3]:sr-only [&_ul]:grid [&_ul]:grid-cols-[repeat(auto-fit,minmax(150px,1fr))] ${card}`}
+    >
+      <ServiceList services={services} details={{ slots: 'thin', hasImage: false, isTight: false }} />
+    </section>
+  );
+});
+
+type AddMenuProps = Pick<ComponentProps<typeof Menu>, 'variant' | 'placement' | 'className'>;
+
+export function AddMenu(button: AddMenuProps): JSX.Element | null {
+  const sections = (): MenuSection[] => [
+    { items: additions().map(({ effect, ...item }) => ({ ...item, onAction: () => void perform(effect) })) },
+  ];
+  const label = t`Add`;
+  if (!useCanChange()) return null;
+  return (
+    <Menu
+      {...button}
+      size="small"
+      icon={label.length <= SHORT_LABEL ? Plus : undefined}
+      chevron={false}
+      data-control="add"
+      sections={sections}
+    >
+      {label}
+    </Menu>
+  );
+}
+
+function NoServices(): JSX.Element {
+  const reason = useCluster(({ snapshot, withheld }) => {
+    if (snapshot?.services.length) return t`No service matches the filter.`;
+    if (snapshot?.stale?.lastGoodAt === null) return t`The swarm has not been read yet.`;
+    if (withheld) return t`No tasks are running.`;
+    if (snapshot?.quorum) return t`No services yet.`;
+    const hasSwarm = snapshot?.machines.some(({ role }) => role !== null);
+    return hasSwarm
+      ? t`No manager is running, so the services cannot be listed.`
+      : t`Services need a swarm, and there is none yet.`;
+  });
+  return <p className="px-2.5 pb-1 text-small text-t3">{reason}</p>;
+}

@@ -1,0 +1,75 @@
+/** Divides the sidebar's height between Services and Clients. How the cluster is doing has no say, so trouble moves no control. */
+
+/** What a service shows besides its row. */
+export interface RowDetails {
+  slots: 'none' | 'thin' | 'numbered';
+  hasImage: boolean;
+  /** The rows have no space between them. */
+  isTight: boolean;
+}
+
+export interface ClientsDetails {
+  /** The visitors' newest answer, or the labelled button that sends them. */
+  hasVisitors: boolean;
+  /** The slider and Rush hour. Otherwise they are one click away. */
+  hasControls: boolean;
+}
+
+export interface SidebarPlan extends RowDetails, ClientsDetails {
+  /** There is room for what comes and goes: the managers' belief, and the curve of waiting times. */
+  hasSpare: boolean;
+}
+
+export interface SidebarContent {
+  services: number;
+  headings: number;
+  /** Null for a watched swarm, which has no clients. */
+  clients: 'plain' | 'offered' | 'visiting' | null;
+  canControl: boolean;
+  /** A lesson's step points at the slots. */
+  asksForSlots: boolean;
+  /** A class is watching, so the visitors' answer comes before a list that needs no scrolling. */
+  isPresented: boolean;
+}
+
+/** In pixels, as the components draw them. `clients` includes the gap between the cards. */
+const HEIGHT = {
+  frame: 44,
+  heading: 18,
+  row: 28,
+  thin: 10,
+  numbered: 24,
+  image: 28,
+  clients: { plain: 82, offered: 82, visiting: 64 },
+  visitors: { plain: 0, offered: 28, visiting: 62 },
+  controls: 30,
+  spare: 28,
+} as const;
+
+/** So few services show their details even at the cost of the clients' controls. */
+export const FEW_SERVICES = 2;
+
+/** Grants each part its height in the order of importance, as long as there is some left. */
+export function planSidebar(height: number, content: SidebarContent): SidebarPlan {
+  const { services, headings, clients, canControl, asksForSlots, isPresented } = content;
+  let room = height - HEIGHT.frame - headings * HEIGHT.heading - services * HEIGHT.row;
+  const take = (needed: number, isForced = false): boolean => {
+    if (needed > room && !isForced) return false;
+    room -= needed;
+    return true;
+  };
+  if (clients) take(HEIGHT.clients[clients], true);
+  const hasVisitors = clients !== null && take(HEIGHT.visitors[clients], isPresented && clients === 'visiting');
+  const isNumbered = asksForSlots && take(services * HEIGHT.numbered);
+  const hasAskedSlots = isNumbered || (asksForSlots && take(services * HEIGHT.thin));
+  // An operator of a real swarm looks for image tags and ports first.
+  const takeDetails = (): boolean =>
+    take(services * (HEIGHT.image + (hasAskedSlots ? 0 : HEIGHT.thin)), clients === null);
+  const isFew = services <= FEW_SERVICES;
+  const hasEarlyDetails = isFew && takeDetails();
+  const hasControls = canControl && take(HEIGHT.controls);
+  const hasSpare = take(HEIGHT.spare);
+  const hasImage = isFew ? hasEarlyDetails : takeDetails();
+  const slots = isNumbered ? 'numbered' : hasAskedSlots || hasImage ? 'thin' : 'none';
+  return { slots, hasImage, isTight: room < 0 && !hasImage, hasVisitors, hasControls, hasSpare };
+}
