@@ -49,7 +49,8 @@ export function ClientsCard({ details, hasCurve }: { details: ClientsDetails; ha
           <div className="mt-0.5 mb-1">
             <AnswerView application={application} />
           </div>
-          <RemarkLines application={application} className="h-9" filler={<RequestCounters />} />
+          {/* The box is a little taller than two lines, which a zoom may round up. */}
+          <RemarkLines application={application} className="-mb-0.5 h-9.5" filler={<RequestCounters />} />
         </>
       ) : (
         <BriefRemark application={application} hasShares />

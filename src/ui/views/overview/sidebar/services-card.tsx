@@ -10,6 +10,7 @@ import { useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { card } from '../../../components/surfaces.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { useDrawings } from '../../../state/drawings.ts';
 import { useFilter, useFiltered } from '../../../state/filter.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
@@ -33,7 +34,6 @@ interface Props {
 
 export function ServicesCard({ details, hasAddMenu, hasBelief, hasHeader = true }: Props): JSX.Element {
   const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
-  const hidesAdd = useHiddenParts(({ hidden }) => hidden.includes('add'));
   // An active filter shows its text, and needs the title's room.
   const isFiltered = useFilter(({ text }) => text.trim() !== '');
   return (
@@ -46,7 +46,7 @@ export function ServicesCard({ details, hasAddMenu, hasBelief, hasHeader = true 
         <h2 className={isFiltered ? 'sr-only' : 'mr-auto text-small font-semibold text-t2'}>{t`Services`}</h2>
         <FilterControl hasLabel={false} />
         {!isFiltered && <VipMenu />}
-        {hasAddMenu && !hidesAdd && <AddMenu variant="quiet" placement="right top" className="px-1.5! text-accent!" />}
+        {hasAddMenu && <AddMenu variant="quiet" placement="right top" className="px-1.5! text-accent!" />}
       </div>
       {services.length === 0 ? <NoServices /> : <ServiceList services={services} details={details} />}
       {hasBelief && <BeliefTag />}
@@ -58,7 +58,12 @@ export function ServicesCard({ details, hasAddMenu, hasBelief, hasHeader = true 
 export const ServicesBelow = memo(function ServicesBelow({ hasHeader }: { hasHeader: boolean }): JSX.Element {
   const isFew = useCluster(({ snapshot }) => (snapshot?.services.length ?? 0) <= FEW_SERVICES);
   const isWatched = !useCanFault();
-  const details: RowDetails = { slots: 'thin', hasImage: isFew || isWatched, isTight: false };
+  const asksForSlots = useDrawings(({ slot }) => slot !== undefined);
+  const details: RowDetails = {
+    slots: isFew || isWatched || asksForSlots ? 'thin' : 'none',
+    hasImage: isFew || isWatched,
+    isTight: false,
+  };
   return <ServicesCard details={details} hasAddMenu={false} hasBelief hasHeader={hasHeader} />;
 });
 
@@ -86,7 +91,8 @@ export function AddMenu(button: AddMenuProps): JSX.Element | null {
     { items: additions().map(({ effect, ...item }) => ({ ...item, onAction: () => void perform(effect) })) },
   ];
   const label = t`Add`;
-  if (!useCanChange()) return null;
+  const hidesAdd = useHiddenParts(({ hidden }) => hidden.includes('add'));
+  if (!useCanChange() || hidesAdd) return null;
   return (
     <Menu
       {...button}
