@@ -7,9 +7,17 @@ import { useStories } from '../state/stories.ts';
 import { call, send } from '../state/worker-client.ts';
 import { lookAt, setPlaying } from './time-control.ts';
 
+/** Sets the mode for a lesson, a presentation or an export. Time that stands still stays so. */
 export function setStepByStep(stepByStep: boolean): void {
   useStories.setState({ stepByStep });
   send({ type: 'time', stepByStep });
+}
+
+/** Switches the mode for the user. Switching it off at one of its own pauses plays on, because Next disappears. */
+export function toggleStepByStep(): void {
+  const wasOn = useStories.getState().stepByStep;
+  setStepByStep(!wasOn);
+  if (wasOn) send({ type: 'time', endsStepPause: true });
 }
 
 /** Pauses at the neighbouring caption, labelled message or decision. Like Undo, it stays within a lesson's step. */

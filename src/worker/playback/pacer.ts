@@ -44,6 +44,8 @@ export class Pacer {
   shownMessages: ShownMessages = 'sessions';
   /** Time pauses whenever a story has a new caption. */
   stepByStep = false;
+  /** Step-by-step mode has paused time, and nothing else has played or paused it since. */
+  #isAtStepPause = false;
   #speed = 1;
   /** By simulation: the two sides of a comparison share one pacer. */
   readonly #limits = new Map<object, readonly Limit[]>();
@@ -240,6 +242,18 @@ export class Pacer {
 
   set playing(playing: boolean) {
     this.isMeantToPlay = playing;
+    this.#isAtStepPause = false;
+  }
+
+  /** Pauses for step-by-step mode. A pause that has another cause stays as it is. */
+  pauseAtStep(): void {
+    if (!this.isMeantToPlay) return;
+    this.playing = false;
+    this.#isAtStepPause = true;
+  }
+
+  endStepPause(): void {
+    if (this.#isAtStepPause) this.playing = true;
   }
 
   /** Starts a tick at wall time `wallMs`. Returns how much wall time it has to play. Without `finish`, all that is due is dropped. */

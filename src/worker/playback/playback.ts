@@ -415,7 +415,10 @@ export class Playback {
     this.flushTerminals();
     if (!pacer.playing) return;
     if (isOver) return this.stopFollowing(true);
-    if (followed.play(wallMs * storyRate(pacer.speed), pacer.stepByStep)) pacer.playing = false;
+    if (followed.play(wallMs * storyRate(pacer.speed), pacer.stepByStep)) {
+      if (followed.isOver) pacer.playing = false;
+      else pacer.pauseAtStep();
+    }
     if (!pacer.playing || followed.snapshot !== snapshot) this.#host.timeChanged();
   }
 
@@ -547,7 +550,7 @@ export class Playback {
     const { pacing } = this.#diagnose(snapshot);
     this.#isPacing = this.#hasStory;
     if (isLed || !pacer.followStory(pacing)) return;
-    if (mayPause && pacer.stepByStep) pacer.playing = false;
+    if (mayPause && pacer.stepByStep) pacer.pauseAtStep();
     this.#host.timeChanged();
   }
 

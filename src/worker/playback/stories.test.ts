@@ -403,6 +403,33 @@ describe('time', () => {
     expect(pausedAt).toEqual(leaderPhases);
   });
 
+  test.each<[string, boolean, (viewer: Viewer) => unknown]>([
+    ['its own pause', true, () => {}],
+    ['a pause of the user', false, (viewer) => viewer.setTime({ playing: false })],
+    ['a look at the past', false, (viewer) => viewer.call({ call: 'look', target: { at: 1 } })],
+  ])('switching step-by-step mode off after %s plays on: %s', async (_name, plays, act) => {
+    const viewer = await Viewer.of();
+    viewer.setTime({ stepByStep: true });
+    await viewer.kill('node1');
+    await viewer.until(() => !viewer.time.playing);
+    await act(viewer);
+    viewer.setTime({ stepByStep: false });
+    await viewer.frame();
+    expect(viewer.time.playing, 'a setting that is only restored').toBe(false);
+    viewer.setTime({ stepByStep: false, endsStepPause: true });
+    await viewer.frame();
+    expect(viewer.time.playing).toBe(plays);
+  });
+
+  test('a story that begins while the user has paused stays paused without step-by-step mode', async () => {
+    const viewer = await Viewer.of();
+    viewer.setTime({ stepByStep: true, playing: false });
+    await viewer.kill('node1');
+    viewer.setTime({ stepByStep: false, endsStepPause: true });
+    await viewer.frame();
+    expect(viewer.time.playing).toBe(false);
+  });
+
   test('playing pauses once, exactly at the requested time', async () => {
     const viewer = await Viewer.of();
     await viewer.kill('node1');

@@ -278,6 +278,7 @@ export class Session {
     if (pace !== undefined) this.#pacer.pace = { ...this.#pacer.pace, ...pace };
     if (shownMessages !== undefined) this.#pacer.shownMessages = shownMessages;
     if (stepByStep !== undefined) this.#pacer.stepByStep = stepByStep;
+    if (request.endsStepPause) this.#pacer.endStepPause();
     if (pauseAt !== undefined && this.#playback) this.#playback.pauseAt = pauseAt;
     this.#timeChanged();
   }
