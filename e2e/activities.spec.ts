@@ -22,7 +22,7 @@ test('Undo names a fault and takes it back for good, and so does Ctrl+Z with Sta
   await swarm.run('node1', CREATE);
   await page.getByRole('button', { name: 'Kill node3' }).click();
   await swarm.advance(20);
-  await expect(undo).toHaveText('Undo: kill node3');
+  await expect(undo).toHaveAccessibleName('Undo: kill node3');
   await undo.click();
   await expect(redo).toHaveAccessibleName('Redo: kill node3');
   await swarm.advance(30);
@@ -32,7 +32,7 @@ test('Undo names a fault and takes it back for good, and so does Ctrl+Z with Sta
   await expect.poll(() => activities.poweredOff()).toEqual(['node3']);
 
   await swarm.more('Start over');
-  await expect(undo).toHaveText('Undo: start over');
+  await expect(undo).toHaveAccessibleName('Undo: start over');
   expect(await activities.services()).toEqual(['web']);
   await page.keyboard.press('Control+z');
   await expect(redo).toHaveAccessibleName('Redo: start over');

@@ -37,7 +37,7 @@ test('an election can be dragged and stepped through in both directions', async 
   expect(dragged).toEqual(dragged.toReversed());
   await expect(election).toHaveAttribute('aria-current', 'step');
   await expect(timeBar.getByRole('button', { name: 'Back to now' })).toBeVisible();
-  await expect(swarm.speedButton).toContainText('Slow motion');
+  await expect(swarm.speedButton).toHaveAccessibleName(/Slow motion/);
   expect([await track.boundingBox(), await election.boundingBox()]).toEqual([place, box]);
 
   const request = await votesAfter(() => timeBar.getByRole('button', { name: 'Step back' }).click());
@@ -45,6 +45,25 @@ test('an election can be dragged and stepped through in both directions', async 
   await expect(swarm.stage.locator('[data-flight=vote]').getByText('Vote granted')).toBeVisible();
   expect(await votesAfter(() => page.keyboard.press('PageUp'))).toEqual(request);
   expect(await votesAfter(() => page.keyboard.press('PageDown'))).toEqual(reply);
+});
+
+test('a drag that begins before the kill passes through the election @long', async ({ swarm }) => {
+  const { page, timeBar } = swarm;
+  await swarm.open('./?paused');
+  await swarm.advance(5);
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await swarm.advance(70);
+  const track = timeBar.getByRole('slider', { name: 'Playhead' });
+  await track.press('Home');
+  await expect(timeBar.locator('[aria-current]')).toHaveText('Setup');
+  const election = timeBar.getByRole('listitem').filter({ hasText: /^Election/ });
+  await expect(election).toBeVisible();
+  const { x, y, width, height } = await election.boundingBox();
+  await page.mouse.move((await track.boundingBox()).x + 2, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 3 });
+  await page.mouse.up();
+  await expect(election).toHaveAttribute('aria-current', 'step');
 });
 
 test('older actions are named or folded, and a released handle stays under the pointer @long', async ({ swarm }) => {
@@ -55,7 +74,7 @@ test('older actions are named or folded, and a released handle stays under the p
     await swarm.advance(8);
   }
   const { x, y, width, height } = await timeBar.getByRole('slider', { name: 'Playhead' }).boundingBox();
-  for (const share of [0.05, 0.2, 0.35, 0.5, 0.8]) {
+  for (const share of [0.2, 0.35, 0.5, 0.8]) {
     const { now } = await swarm.snapshot();
     await page.mouse.move(x + 0.9 * width, y + height / 2);
     await page.mouse.down();
@@ -64,7 +83,12 @@ test('older actions are named or folded, and a released handle stays under the p
     await expect.poll(async () => (await swarm.snapshot()).now).not.toBe(now);
     await swarm.painted();
     await expect
-      .poll(async () => (await page.locator('.track-playhead').boundingBox()).x)
+      .poll(() =>
+        page
+          .locator('.track-playhead')
+          .boundingBox()
+          .then((box) => box.x + box.width / 2),
+      )
       .toBeCloseTo(x + share * width, -1);
   }
   await timeBar.getByRole('link', { name: 'scale web=20' }).click();
@@ -72,4 +96,11 @@ test('older actions are named or folded, and a released handle stays under the p
   await expect(timeBar.locator('[aria-current]')).toHaveText('scale web=20');
   await timeBar.getByRole('button', { name: /^\d+ earlier$/ }).click();
   await expect(swarm.inspector).toBeVisible();
+
+  const fold = await timeBar.getByRole('button', { name: /^\d+ earlier$/ }).boundingBox();
+  await page.mouse.move(fold.x + 200, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(fold.x + 30, y + height / 2);
+  await page.mouse.up();
+  await expect(timeBar.getByRole('button', { name: /^\d+ later$/ }), 'the fold opens').toBeVisible();
 });

@@ -35,15 +35,19 @@ test('a tab in the background counts the problems, and the time bar leads to an 
     const hint = /^\d:\d\d to \d:\d\d · No leader.*Not responding: node1/s;
     await expect(page.getByRole('tooltip')).toContainText(hint, { timeout: 3_000 });
   }).toPass({ timeout: 30_000 });
-  await election.click();
+  // Failed requests lie on top of an outage, but none is sent during the votes.
+  const votes = await swarm.timeBar.getByTitle(/^Election/).boundingBox();
+  const mark = await election.boundingBox();
+  await election.click({ position: { x: votes.x + votes.width / 4 - mark.x, y: 3 } });
   await expect(page).toHaveTitle(title);
   await expect(icon).toHaveAttribute('href', /favicon\.svg$/);
   expect((await swarm.snapshot()).findings).toContainEqual(expect.objectContaining({ code: 'no-leader' }));
   await expect(marks.filter({ hasText: 'Marked Down: node1' })).toBeVisible();
 
-  const { now } = await swarm.snapshot();
   await page.getByRole('slider', { name: 'Playhead' }).press('Home');
-  await expect.poll(async () => (await swarm.snapshot()).now).toBeLessThan(now);
+  await expect.poll(async () => (await swarm.snapshot()).findings).toEqual([]);
   await page.keyboard.press('Shift+PageUp');
-  await expect.poll(async () => (await swarm.snapshot()).now).toBe(now);
+  await expect
+    .poll(async () => (await swarm.snapshot()).findings)
+    .toContainEqual(expect.objectContaining({ code: 'no-leader' }));
 });

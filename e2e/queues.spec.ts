@@ -33,15 +33,11 @@ test('requests queue before full tasks, until the cost is gone', async ({ swarm,
   await expect(clients).not.toContainText('wait');
 });
 
-test('the inspector and the Application view have the figures, and a story leaves room for the plot @long', async ({
-  swarm,
-  page,
-}) => {
+test('the inspector and the Application view have the figures @long', async ({ swarm, page }) => {
   await swarm.open();
   await overload(swarm);
   await swarm.run('node1', 'docker service scale -d web=7');
   await swarm.advance(10);
-  await expect(page.locator('[data-chapter]').last()).toHaveText('scale web=7');
   await page.getByRole('button', { name: 'web.3, Running' }).click();
   await expect(page.getByText('200 ms per request (assumed)')).toBeVisible();
   expect(await seriousFindings(swarm)).toEqual([]);

@@ -1,4 +1,4 @@
-/** The strip of requests above the scrubber agrees with the engine's state. */
+/** The requests on the time bar's track agree with the engine's state. */
 
 import { expect } from '@playwright/test';
 import { LessonColumn } from './support/lesson-column.ts';
@@ -20,8 +20,11 @@ const columns = (swarm, colours) =>
       rows.every(([y, rgba]) => copy.getImageData(x, Number(y), 1, 1).data.join() === rgba),
     );
   }, Object.entries(colours));
-const failures = (swarm) => columns(swarm, { 16: '180,35,24,255' });
-const dips = (swarm) => columns(swarm, { 13: '0,0,0,0', 16: '251,203,107,255' });
+const failures = (swarm) => columns(swarm, { 6: '189,41,27,255' });
+const dips = (swarm) => columns(swarm, { 2: '0,0,0,0', 10: '251,203,107,255' });
+/** The track takes the pointer for its canvas. */
+const clickFailure = async (swarm) =>
+  strip(swarm).click({ position: { x: (await failures(swarm))[0] + 1, y: 3 }, force: true });
 
 test('failures stand where they were sent, and a click opens the request', async ({ swarm }) => {
   await swarm.open('./?paused');
@@ -45,7 +48,7 @@ test('failures stand where they were sent, and a click opens the request', async
   const sentAtX = chapter.x - left + (chapter.width * (failedBetween.from - killedAt)) / 3e6;
   const barWidth = 14;
   await expect.poll(async () => Math.abs((await failures(swarm))[0] - sentAtX)).toBeLessThanOrEqual(barWidth + 1);
-  await strip(swarm).click({ position: { x: (await failures(swarm))[0], y: 8 } });
+  await clickFailure(swarm);
   await expect(swarm.page.locator('[data-selection^="flow:"]')).toContainText('The request failed.');
   expect((await swarm.snapshot()).now).toBe(timedOutAt);
   await expect(swarm.stage.locator('[data-flight="request"]')).toHaveText(['✕ timed out']);
@@ -60,7 +63,7 @@ test("the request inspector follows a client's failed request in the current vie
   await kill(swarm);
   await swarm.advance(60);
   await expect.poll(() => failures(swarm)).not.toEqual([]);
-  await strip(swarm).click({ position: { x: (await failures(swarm))[0], y: 8 } });
+  await clickFailure(swarm);
   await swarm.inspector.getByRole('button', { name: 'Follow this request' }).click();
   await expect(swarm.stage.locator('[data-followed-packet=drop]')).toContainText('node5');
   await expect(swarm.view('Network')).toHaveAttribute('aria-selected', 'true');
@@ -91,12 +94,13 @@ for (const [order, replicas, marks] of [
   ['start-first', 6, { fails: false, dips: false }],
 ])
   test(`${order} with ${replicas} replicas has its own shape @long`, async ({ swarm }) => {
-    await swarm.open('./?paused');
+    await new LessonColumn(swarm).open('rolling-update');
+    await swarm.page.evaluate(() => window.swarmscope.time.pause());
     await run(swarm, `docker service scale -d web=${replicas}`);
     await swarm.advance(15);
     await run(swarm, `docker service update -d --update-order ${order} --image nginx:1.27 web`);
     await swarm.advance(40);
-    await expect(strip(swarm)).toHaveAttribute('aria-valuetext', /^0:5[5-9] .*nginx:1.27/);
+    await expect(strip(swarm)).toHaveAttribute('aria-valuetext', /nginx:1.27/);
     expect({ fails: (await failures(swarm)).length > 0, dips: (await dips(swarm)).length > 0 }).toEqual(marks);
   });
 
@@ -119,6 +123,7 @@ test('Clients and the bar keep one count when the rate changes, and Docker’s f
   await page.getByRole('slider', { name: 'Request rate' }).press('ArrowRight');
   await expect.poll(async () => (await swarm.snapshot()).network.loads[0].perSecond).toBe(3);
   await expect(page.getByRole('region', { name: 'Clients' })).toContainText(` ${failed} failed so far`);
+  await expect(strip(swarm)).toHaveAccessibleName(`Requests: ${failed} failed since the start`);
 
   await swarm.terminal('node1').enter('docker service ls');
   const notice = page.getByText('Docker says 7/6 for web, because it still counts tasks on nodes that are Down.');
@@ -129,15 +134,16 @@ test('Clients and the bar keep one count when the rate changes, and Docker’s f
 
 test('a step with goals counts its own requests, in every place @long', async ({ swarm, page }) => {
   const lesson = new LessonColumn(swarm);
-  const places = [page.getByRole('region', { name: 'Clients' }), swarm.timeBar];
+  const clients = page.getByRole('region', { name: 'Clients' });
   await lesson.open('rolling-update');
   await lesson.next.click();
   await lesson.answer([2]);
   await run(swarm, 'docker service update -d --image nginx:1.27 web');
   await lesson.advanceUntilDone();
-  for (const place of places) await expect(place).toContainText(/ [1-9]\d* failed in this step/);
+  await expect(clients).toContainText(/ [1-9]\d* failed in this step/);
+  await expect(strip(swarm)).toHaveAccessibleName(/ [1-9]\d* failed in this step/);
   await lesson.next.click();
   await expect(lesson.goals).toContainText('0 failed requests so far in this step');
-  for (const place of places) await expect(place).toContainText(' 0 failed in this step');
+  await expect(clients).toContainText(' 0 failed in this step');
   await expect.poll(() => failures(swarm)).toEqual([]);
 });

@@ -105,11 +105,11 @@ test('an election is slow at any speed, unless that is turned off @long', async 
   await swarm.open();
   await page.evaluate(() => window.swarmscope.time.speed(100));
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
-  await expect(speedButton).toHaveText('Slow motion: no leader');
+  await expect(speedButton).toHaveAccessibleName(/Slow motion: no leader$/);
   await toggleAutoSpeed(swarm);
-  await expect(speedButton).toHaveText('×100');
+  await expect(speedButton).toHaveAccessibleName('Speed: ×100');
   await toggleAutoSpeed(swarm);
-  await expect(speedButton).toHaveText('Slow motion: no leader');
+  await expect(speedButton).toHaveAccessibleName(/Slow motion: no leader$/);
 
   const { now: at, machines } = await swarm.snapshot();
   const timeouts = machines.flatMap(({ raft, power }) =>
@@ -117,8 +117,8 @@ test('an election is slow at any speed, unless that is turned off @long', async 
   );
   await swarm.advance((Math.min(...timeouts) - at) / 1e6 - 0.5);
   await page.evaluate(() => window.swarmscope.time.play());
-  await expect(speedButton).toHaveText('Slow motion: election', { timeout: 20_000 });
-  await expect(speedButton).not.toHaveText(/election|no leader/, { timeout: 20_000 });
+  await expect(speedButton).toHaveAccessibleName(/Slow motion: election$/, { timeout: 20_000 });
+  await expect(speedButton).not.toHaveAccessibleName(/election|no leader/, { timeout: 20_000 });
   expect(await swarm.leader()).not.toBe('node1');
   await page.evaluate(() => window.swarmscope.time.pause());
 });
@@ -127,24 +127,24 @@ test('scheduling is slowed and waits are skipped; that can be turned off, and st
   const { page, speedButton, caption } = swarm;
   await swarm.open();
   await swarm.run('node1', 'docker service scale -d web=7');
-  await expect(speedButton).toHaveText('Slow motion: scheduling');
+  await expect(speedButton).toHaveAccessibleName(/Slow motion: scheduling$/);
   await toggleAutoSpeed(swarm);
-  await expect(speedButton).toHaveText('×1');
+  await expect(speedButton).toHaveAccessibleName('Speed: ×1');
   await toggleAutoSpeed(swarm);
   await swarm.advance(5);
 
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
   await swarm.advance(7);
   // Time is paused, so neither the button nor the caption claims to skip.
-  await expect(speedButton).toHaveText('Will skip a wait');
+  await expect(speedButton).toHaveAccessibleName(/Will skip a wait$/);
   await expect(caption).toContainText(/^The leader waits before it gives up on node5\./);
   await toggleAutoSpeed(swarm);
-  await expect(speedButton).toHaveText('×1');
+  await expect(speedButton).toHaveAccessibleName('Speed: ×1');
 
   await swarm.open('./?start=first-swarm');
   await swarm.run('node1', 'docker service scale -d web=7');
   await expect(caption).toContainText('web should have 7 replicas.');
-  await expect(speedButton).toHaveText('×1');
+  await expect(speedButton).toHaveAccessibleName('Speed: ×1');
 });
 
 test('a stored choice that turns off one part of Auto speed still applies @long', async ({ swarm, page }) => {
@@ -152,9 +152,23 @@ test('a stored choice that turns off one part of Auto speed still applies @long'
   await swarm.open();
   await swarm.run('node1', 'docker service scale -d web=7');
   await expect(swarm.caption).toContainText('web should have 7 replicas.');
-  await expect(swarm.speedButton).toHaveText('×1');
+  await expect(swarm.speedButton).toHaveAccessibleName('Speed: ×1');
   await swarm.advance(5);
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
   await swarm.advance(7);
-  await expect(swarm.speedButton).toHaveText('Will skip a wait');
+  await expect(swarm.speedButton).toHaveAccessibleName(/Will skip a wait$/);
+});
+
+test('switching Step by step off at one of its pauses plays on @long', async ({ swarm, page }) => {
+  const toggle = async () => {
+    await swarm.speedButton.click();
+    await page.getByRole('menuitemcheckbox', { name: 'Step by step' }).click();
+    if (await page.getByRole('menu').isVisible()) await page.keyboard.press('Escape');
+  };
+  await swarm.openRunning();
+  await toggle();
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await expect(swarm.timeBar.getByText('paused')).toBeVisible();
+  await toggle();
+  await expect(swarm.timeBar.getByRole('button', { name: 'Pause' })).toBeVisible();
 });

@@ -19,8 +19,8 @@ export class ActivityPage {
     this.lesson = new LessonColumn(swarm);
     this.presenter = new PresenterBar(page);
     this.comparison = page.getByRole('region', { name: 'Comparison', exact: true });
-    this.undo = page.getByRole('banner').getByRole('button', { name: /^Undo/ });
-    this.redo = page.getByRole('banner').getByRole('button', { name: /^Redo/ });
+    this.undo = swarm.timeBar.getByRole('button', { name: /^Undo/ });
+    this.redo = swarm.timeBar.getByRole('button', { name: /^Redo/ });
   }
 
   /** Waits until the activity has its cluster, and pauses it. */

@@ -267,7 +267,7 @@ export class SwarmPage extends CanvasPage {
     await this.page.getByRole('menuitem', { name: item }).click();
   }
 
-  /** The speed menu's button. Its text is the speed, or the reason why time runs at another one. */
+  /** The speed menu's button. Its accessible name also has the reason why time runs at another speed. */
   get speedButton(): Locator {
     return this.timeBar.getByRole('button', { name: /^Speed: / });
   }

@@ -45,7 +45,6 @@ const AFTER_PAINT = [
   'src/ui/actions/perform.ts',
   'src/ui/app/open/page-drops.ts',
   'src/ui/app/silent-worker.tsx',
-  'src/ui/app/top-bar/undo-buttons.tsx',
   'src/ui/features/caption/story-parts.ts',
   'src/ui/features/sharing/asciicast/record-cast.ts',
   'src/ui/state/heartbeats.ts',

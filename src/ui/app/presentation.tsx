@@ -98,8 +98,8 @@ export function Presentation() {
             </ErrorBoundary>
           </main>
           {hidesTime && drawsRequests && (
-            <div inert className="mt-6 flex h-9 flex-none items-center px-3" style={{ zoom: scale }}>
-              <Track height="low" hasLargeStrip isLinear className="mx-3 flex-1" />
+            <div inert className="flex flex-none px-3" style={{ zoom: scale }}>
+              <Track isLinear className="mx-3 flex-1" />
             </div>
           )}
           {stage !== 'slide' && (

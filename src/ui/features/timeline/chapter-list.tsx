@@ -1,43 +1,52 @@
-/** The chapters on the track: actions by name, and steps with their true durations. */
+/** The labels above the track: actions by name, and steps with their true durations. */
 
 import { t } from '@lingui/core/macro';
-import { type JSX, memo } from 'react';
+import { type CSSProperties, type JSX, memo } from 'react';
 import { lookAt } from '../../actions/time-control.ts';
-import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { showHistory } from '../../state/side-panel.ts';
-import { type Size, useElementSize } from '../../views/canvas/element-size.ts';
+import { useElementSize } from '../../views/canvas/element-size.ts';
 import type { Measure } from '../../views/canvas/geometry.ts';
 import { useMeasure } from '../../views/canvas/measure.ts';
 import { durationText, stepLabels } from './chapter-text.ts';
-import { type Chapter, chapterAt } from './chapters.ts';
-import { isJustBefore, stuckStepOf } from './use-chapters.ts';
-import './track.css';
+import type { Chapter } from './chapters.ts';
+import { MIN_SHARE, type Span } from './rail.tsx';
+import { LABEL } from './track-axis.ts';
+import { stuckStepOf } from './use-chapters.ts';
 
-/** A smaller share of the track is less than the space between two chapters. */
-const MIN_WIDTH = 0.003;
+/** A track of fewer pixels names only the current step. */
+export const NARROW_TRACK = 400;
 
-/** Returns the name of the action that the playhead is just before. Several actions can share a time. */
-export const nextAction = (chapters: readonly Chapter[], state: ClusterState): Chapter | undefined =>
-  chapters.find(({ kind, entries }) => kind === 'action' && isJustBefore(entries[0]!, state));
+interface Row {
+  width: number;
+  measure: Measure;
+  /** The current step's label may use the whole row, and the others are left out. */
+  isSolo: boolean;
+}
 
-export default memo(function ChapterList({ chapters }: { chapters: readonly Chapter[] }): JSX.Element {
-  const current = useCluster((state) => nextAction(chapters, state) ?? chapterAt(chapters, state.snapshot?.now ?? 0));
+interface Props {
+  chapters: readonly Chapter[];
+  current: Chapter;
+}
+
+export default memo(function ChapterList({ chapters, current }: Props): JSX.Element {
   const stuck = useCluster(stuckStepOf);
   const isCounting = useCluster(({ snapshot }) => snapshot?.story?.phase.is === 'heartbeats');
-  const [list, size] = useElementSize<HTMLOListElement>();
-  const row = { ...size, measure: useMeasure() };
+  const [list, { width }] = useElementSize<HTMLOListElement>();
+  const isInStory = current.story !== null || (current.kind === 'gap' && stuck !== undefined);
+  const row = { width, measure: useMeasure(), isSolo: width < NARROW_TRACK && isInStory };
   return (
     <ol ref={list} aria-label={t`Steps`} className="track-chapters">
       {chapters.map((chapter, index) => {
         const { kind, story, entries, width, duration } = chapter;
         const key = `${kind} ${entries[0]?.key ?? index}`;
         const item = { chapter, row, isCurrent: chapter === current };
-        if (!story && kind !== 'gap') return <ActionItem key={key} {...item} />;
+        if (!story && kind !== 'gap') return row.isSolo ? null : <ActionItem key={key} {...item} />;
         if (!story && stuck && item.isCurrent) {
           const [step] = stepLabels(stuck, []);
           return <ChapterItem key={key} {...item} look="stuck" labels={[t`Stuck at: ${step}`, t`Stuck`]} />;
         }
-        if (!story || width < MIN_WIDTH) return null;
+        if (!story || width < MIN_SHARE) return null;
         // After an election, one chapter has both the wait and its end, which it must not claim early.
         const step =
           item.isCurrent && isCounting && story.step === 'down'
@@ -50,14 +59,18 @@ export default memo(function ChapterList({ chapters }: { chapters: readonly Chap
   );
 });
 
-const placeOf = ({ left, width }: ItemProps['chapter']) => ({ left: `${100 * left}%`, width: `${100 * width}%` });
+const placeOf = ({ left, width }: Span): CSSProperties => ({ left: `${100 * left}%`, width: `${100 * width}%` });
 
-function ActionItem({ chapter, row, isCurrent }: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Chapter }) {
+const widthOf = (text: string, { row, isCurrent }: Pick<ItemProps, 'row' | 'isCurrent'>): number =>
+  row.measure(text, LABEL.size, isCurrent ? LABEL.bold : LABEL.regular);
+
+function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Chapter }): JSX.Element {
+  const { chapter, row, isCurrent } = props;
   const { kind, entries } = chapter;
   const { name, briefName, before } = entries[0]!;
   const count = entries.filter((entry) => entry.kind !== 'setup').length;
   const folded = kind === 'earlier' ? t`${count} earlier` : t`${count} later`;
-  const fits = (text: string): boolean => row.measure(text, 12, 400) + 10 <= chapter.width * row.width;
+  const fits = (text: string): boolean => widthOf(text, props) + LABEL.gap <= chapter.width * row.width;
   // A long command says what it does at its start, and to which object at its end.
   const words = briefName.split(' ');
   const cuts = [2, 1].map((kept) => `${words.slice(0, kept).join(' ')} … ${words.at(-1)}`);
@@ -87,29 +100,29 @@ function ActionItem({ chapter, row, isCurrent }: Pick<ItemProps, 'row' | 'isCurr
 }
 
 interface ItemProps {
-  chapter: Pick<Chapter, 'left' | 'width'>;
+  chapter: Span;
   look: Chapter['kind'] | 'stuck';
-  row: Size & { measure: Measure };
+  row: Row;
   labels: readonly [whole: string, ...short: string[]];
   duration?: string;
   isCurrent: boolean;
 }
 
-/** Chooses the longest texts that fit the type and the padding of `track.css`. The label comes before the duration. */
-function textsOf({ chapter, row, labels, duration = '', isCurrent }: ItemProps): [label: string, duration: string] {
-  const width = chapter.width * row.width;
-  const room = width - 2 - 2 * Math.min(7, width * 0.04);
-  const isWide = row.width >= 1200;
-  const widthOf = (text: string): number => row.measure(text, isWide ? 13 : 12, isCurrent ? 600 : 400);
-  const beside = duration && (isWide || row.height <= 24) ? widthOf(duration) + 4 : 0;
-  const both = widthOf(duration) <= room && labels.find((label) => widthOf(label) + beside <= room);
-  return both ? [both, duration] : [labels.find((label) => widthOf(label) <= room) ?? '', ''];
+/** Chooses the longest label that fits, and adds the duration if that fits too. `shift` keeps both within the row. */
+function textsOf(props: ItemProps): { label: string; hasDuration: boolean; shift: number } {
+  const { chapter, row, labels, duration, isCurrent } = props;
+  const room = row.isSolo ? (isCurrent ? row.width : 0) : chapter.width * row.width - LABEL.gap;
+  const label = labels.find((one) => widthOf(one, props) <= room) ?? '';
+  const both = widthOf(label, props) + row.measure(` · ${duration}`, LABEL.size, LABEL.regular);
+  const hasDuration = Boolean(label && duration) && both <= room;
+  const rest = (1 - chapter.left) * row.width - (hasDuration ? both : widthOf(label, props));
+  return { label, hasDuration, shift: Math.min(0, rest) };
 }
 
 export function ChapterItem(props: ItemProps): JSX.Element {
   const { chapter, look, labels, duration, isCurrent } = props;
   const [label] = labels;
-  const [shown, shownDuration] = textsOf(props);
+  const shown = textsOf(props);
   return (
     <li
       data-chapter={look}
@@ -119,12 +132,12 @@ export function ChapterItem(props: ItemProps): JSX.Element {
       title={duration ? `${label}, ${duration}` : label}
       style={placeOf(chapter)}
     >
-      <p>
-        <span className={shown === label ? undefined : 'sr-only'}>{label}</span>{' '}
-        {duration && <small className={shownDuration ? undefined : 'sr-only'}>{duration}</small>}
-        {shown !== label && (
+      <p style={{ marginLeft: shown.shift }}>
+        <span className={shown.label === label ? undefined : 'sr-only'}>{label}</span>{' '}
+        {duration && <small className={shown.hasDuration ? undefined : 'sr-only'}>{duration}</small>}
+        {shown.label !== label && (
           <span aria-hidden="true" className="-order-1">
-            {shown}
+            {shown.label}
           </span>
         )}
       </p>

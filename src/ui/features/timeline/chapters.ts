@@ -27,7 +27,7 @@ export interface Chapter {
 }
 
 export interface ChapterFocus {
-  /** The index of the entry at the playhead. */
+  /** The index of the entry that is opened. */
   current: number;
   /** The trigger of the story whose steps are shown. */
   open: EventId | null;
@@ -37,8 +37,6 @@ export interface ChapterFocus {
   isOver: boolean;
   /** See `lastGapGrowth`. */
   growth: number;
-  /** Long gaps are wider, for the plot of the waiting time. */
-  favoursGaps?: boolean;
   /** In pixels. */
   width: number;
 }
@@ -56,9 +54,8 @@ const STEP_WEIGHTS: Partial<Record<ChapterStep, number>> = {
 };
 const GAP_WEIGHTS = { least: 0.35, perDoubling: 0.2, perHighlight: 0.15, most: 1.5 } as const;
 /** In pixels. A step's widths are for a weight of 1. */
-const WIDTHS = { step: 62, leastStep: 46, longestName: 150, fold: 72, padding: 16 } as const;
+const WIDTHS = { step: 62, leastStep: 46, longestName: 150, fold: 72, padding: 16, leastStory: 240 } as const;
 const SHORT_GAP: Micros = 30_000_000;
-const FAVOURED_GAP = { from: 10_000_000, factor: 4 } as const;
 const NEVER = Number.POSITIVE_INFINITY;
 
 const START: Beat = { at: 0, story: null, highlight: null, stop: null };
@@ -99,8 +96,8 @@ export function chaptersOf(
     return kind === 'earlier' || kind === 'later' ? Math.min(WIDTHS.fold, width / 4) : 0;
   };
   const roomBeside = (list: readonly Chapter[]): number => width - sum(list.map(pixelsOf));
-  const named = entries.map((entry) => spanning('action', [entry]));
-  let open = focus.favoursGaps ? [named[current]!] : opened(entries[current]!, beats, focus.open);
+  const named = entries.map((entry) => closed(entry, beats));
+  let open = opened(entries[current]!, beats, focus.open);
   const shown = (first: number, last: number): Chapter[] => [
     ...(first > 1 ? [spanning('earlier', entries.slice(0, first))] : []),
     ...named.slice(first > 1 ? first : 0, current),
@@ -114,11 +111,12 @@ export function chaptersOf(
   };
   // A narrow track has room for either the steps or the names.
   const isCramped = open.length > 1 && roomBeside(shown(current, current)) < WIDTHS.leastStep * sum(open.map(weigh));
-  if (isCramped && focus.isOver && entries.length > 2) open = [named[current]!];
+  const prefersNames = entries.length > (width < WIDTHS.leastStory ? 1 : 2);
+  if (isCramped && focus.isOver && prefersNames) open = [named[current]!];
   else if (isCramped || entries.length === 1) for (const one of [named[0]!, open[0]!]) one.kind = 'gap';
 
   const perStep = Math.max(WIDTHS.step, width / 13);
-  const reserved = focus.favoursGaps ? width / 2 : open.length > 1 ? perStep * sum(open.map(weigh)) : 0;
+  const reserved = open.length > 1 ? perStep * sum(open.map(weigh)) : 0;
   let [first, last] = [current, current];
   for (let count = -1; count < last - first; ) {
     count = last - first;
@@ -140,6 +138,16 @@ function emptyChapter(kind: Chapter['kind'], story: BeatStory | null, from: Micr
 function spanning(kind: Chapter['kind'], entries: readonly ActionEntry[]): Chapter {
   const [{ from }, { until }] = [entries[0]!, entries.at(-1)!];
   return { ...emptyChapter(kind, null, from), entries, until, beats: [{ ...START, at: from }] };
+}
+
+/** Returns the entry as one chapter. It keeps its beats, so that a drag across it passes even the briefest step. */
+function closed(entry: ActionEntry, beats: readonly Beat[]): Chapter {
+  const chapter = spanning('action', [entry]);
+  const own = beats.filter(
+    ({ at }, index) => at < (entry.until ?? NEVER) && (beats[index + 1]?.at ?? NEVER) > entry.from,
+  );
+  chapter.beats.push(...own.map((beat) => ({ ...beat, at: Math.max(beat.at, entry.from) })));
+  return chapter;
 }
 
 /** Returns the entry's name, followed by the steps of one story and of those that earlier actions have begun. */
@@ -164,12 +172,9 @@ function opened(entry: ActionEntry, beats: readonly Beat[], open: EventId | null
   return [...chapters, ...coming, emptyChapter('gap', null, NEVER)];
 }
 
-function weightOf({ story, beats, from, until }: Chapter, { growth, favoursGaps }: ChapterFocus): number {
+function weightOf({ story, beats, from, until }: Chapter, { growth }: ChapterFocus): number {
   if (story) return STEP_WEIGHTS[story.step] ?? 1;
   const { least, perDoubling, perHighlight, most } = GAP_WEIGHTS;
   const length = until === null ? growth : doublings(until - from);
-  const factor = favoursGaps && (until ?? NEVER) - from >= FAVOURED_GAP.from ? FAVOURED_GAP.factor : 1;
-  return (
-    factor * Math.min(most, least + perDoubling * length + perHighlight * beats.filter((beat) => beat.highlight).length)
-  );
+  return Math.min(most, least + perDoubling * length + perHighlight * beats.filter((beat) => beat.highlight).length);
 }

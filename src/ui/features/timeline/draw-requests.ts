@@ -1,64 +1,82 @@
-/**
- * Draws the requests as one band: grey for answers, dark for slow ones and red for failures. The answers of an updated
- * service have its hue, and are pale like its tiles if their version is outdated. They dip while the update leaves the
- * service short of tasks.
- */
+/** Draws the requests on the track: only the failed ones, or all of them as a band. */
 import type { Micros } from '../../../protocol/events.ts';
 import type { RequestGroup } from '../../../protocol/request-history.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { palettes, type Theme } from '../../look/palette.ts';
-import { drawWaits, type PlacedWait } from './draw-waits.ts';
-import { countOf, type RequestBar } from './request-bars.ts';
-
-/** In pixels. The label and the plot of the waiting time stand above the band. */
-export const STRIP_SIZES = {
-  thin: { band: 5, height: 8 },
-  small: { band: 5, height: 17 },
-  medium: { band: 5, height: 28 },
-  large: { band: 18, height: 37 },
-} as const;
+import { countOf, failedSpans, type RequestBar, rightOf } from './request-bars.ts';
 
 export interface Strip {
   bars: readonly RequestBar[];
-  waits: readonly PlacedWait[];
   width: number;
-  size: (typeof STRIP_SIZES)[keyof typeof STRIP_SIZES];
-  /** The period that the label counts. Other requests are faint. */
+  height: number;
+  /** The start of the period that is counted. Other requests are faint. */
   since: Micros;
   now: Micros;
   updated: ServiceView | undefined;
   theme: Theme;
 }
 
-export function drawRequests(ctx: CanvasRenderingContext2D, strip: Strip): void {
-  const { bars, waits, width, size, since, now, updated, theme } = strip;
-  const palette = palettes[theme];
-  ctx.clearRect(0, 0, width, size.height);
-  ctx.globalAlpha = 1;
-  drawWaits(ctx, waits, size.height - size.band - 1, palette);
-  const fill = (colour: string, from: number, to: number, height: number = size.band): void => {
-    ctx.fillStyle = colour;
-    ctx.fillRect(Math.round(from), size.height - height, Math.round(to) - Math.round(from), height);
-  };
+/** Returns the requests of a bar that share its worst outcome. */
+const worstOf = ({ groups, main }: RequestBar): RequestGroup[] =>
+  groups.filter(({ outcome }) => outcome === main.outcome);
+
+const isCounted = (bar: RequestBar, { since, now }: Strip): boolean =>
+  worstOf(bar).some(({ first }) => first.sentAt >= since && first.endedAt <= now);
+
+const FAINT = 0.3;
+
+function fill(
+  ctx: CanvasRenderingContext2D,
+  colour: string,
+  from: number,
+  to: number,
+  top: number,
+  bottom: number,
+): void {
+  ctx.fillStyle = colour;
+  ctx.fillRect(Math.round(from), top, Math.round(to) - Math.round(from), bottom - top);
+}
+
+export function drawFailures(ctx: CanvasRenderingContext2D, strip: Strip): void {
+  const { bars, width, height, theme } = strip;
+  ctx.clearRect(0, 0, width, height);
+  for (const span of failedSpans(bars)) {
+    // Faint red on the blue chapter would be purple.
+    fill(ctx, palettes[theme].stage, span.left, span.right, 0, height);
+    ctx.globalAlpha = FAINT;
+    fill(ctx, palettes[theme].danger, span.left, span.right, 0, height);
+    const counted = span.bars.filter((bar) => isCounted(bar, strip));
+    ctx.globalAlpha = 1;
+    if (counted[0]) fill(ctx, palettes[theme].danger, counted[0].x, rightOf(counted.at(-1)!), 0, height);
+  }
+}
+
+/**
+ * Draws answers grey, with dark bars for slow ones and red bars for failures. The answers of an updated service have its hue,
+ * and are pale like its tiles if their version is outdated. They dip while the update leaves the service short of tasks.
+ */
+export function drawBand(ctx: CanvasRenderingContext2D, strip: Strip): void {
+  const { bars, width, height, now, updated, theme } = strip;
+  ctx.clearRect(0, 0, width, height);
   // A version that is still to come is not outdated.
   const isCurrent = ({ image, first }: RequestGroup): boolean => image === updated?.image || first.endedAt > now;
   for (const bar of bars) {
     const { x, left, right, groups, main } = bar;
-    const worst = groups.filter(({ outcome }) => outcome === main.outcome);
-    ctx.globalAlpha = worst.some(({ first }) => first.sentAt >= since && first.endedAt <= now) ? 1 : 0.3;
+    ctx.globalAlpha = isCounted(bar, strip) ? 1 : FAINT;
     const versions = groups.filter(({ service, outcome }) => service === updated?.id && outcome !== 'failed');
     // A faint hue would pass for an outdated version.
     if (updated && versions.length > 0 && ctx.globalAlpha === 1) {
       const hue = serviceIdentity(updated.hueIndex, theme).fill;
-      const height = versions.some(({ shortage }) => shortage) ? Math.floor(size.band / 2) : size.band;
-      fill(`${hue}66`, left, right, height);
-      fill(hue, left, right, Math.ceil((height * countOf(versions, isCurrent)) / countOf(versions)));
-    } else fill(`${palette.line2}50`, left, right);
+      const level = versions.some(({ shortage }) => shortage) ? height / 2 : height;
+      const current = Math.ceil((level * countOf(versions, isCurrent)) / countOf(versions));
+      fill(ctx, `${hue}66`, left, right, height - level, height);
+      fill(ctx, hue, left, right, height - current, height);
+    } else fill(ctx, `${palettes[theme].line2}90`, left, right, 0, height);
     // The width follows the share, or a few failures in every bar would look like a complete outage.
-    const end = x + Math.max(3, (bar.width * countOf(worst)) / countOf(groups));
-    if (main.outcome === 'failed') fill(palette.danger, x, end);
-    // The plot already tells of slow answers.
-    else if (main.outcome === 'slow' && !main.longest) fill(palette.t2, x, end);
+    const end = x + Math.max(3, (bar.width * countOf(worstOf(bar))) / countOf(groups));
+    if (main.outcome === 'failed') fill(ctx, palettes[theme].danger, x, end, 0, height);
+    // Where tasks have a CPU cost, Clients plots the waiting time.
+    else if (main.outcome === 'slow' && !main.longest) fill(ctx, palettes[theme].t2, x, end, 0, height);
   }
 }

@@ -16,7 +16,7 @@ export interface Milestone {
 }
 
 export interface PlacedMilestone extends Milestone {
-  /** The side of the dot that has room for the label; null if neither has. */
+  /** The side of its mark that has room for the label; null if neither has. */
   side: 'left' | 'right' | null;
 }
 

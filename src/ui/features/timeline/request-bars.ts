@@ -13,6 +13,7 @@ const WIDEST_BAR = 14;
 /** A click this many pixels beside a bar still means it. */
 const REACH = 12;
 const STEADY_WITHIN: Micros = 1_000_000;
+const SAME_SPAN = { pause: 5_000_000, pixels: 48 } as const;
 
 const SEVERITY: Readonly<Record<RequestOutcome, number>> = { answered: 0, slow: 1, failed: 2 };
 
@@ -73,6 +74,34 @@ export function barAt(bars: readonly RequestBar[], x: number): RequestBar | unde
   const distance = (bar: RequestBar): number => Math.abs(bar.x + bar.width / 2 - x);
   const near = bars.filter((bar) => distance(bar) <= REACH).sort((a, b) => distance(a) - distance(b));
   return near.find(isTroubled) ?? near[0] ?? bars.find(({ left, right }) => left <= x && x < right);
+}
+
+export interface FailedSpan {
+  left: number;
+  right: number;
+  bars: RequestBar[];
+}
+
+export const rightOf = ({ x, width }: RequestBar): number => x + Math.max(3, width);
+
+/** Joins failures that are close in time and on the track, so that every fifth request failing is one span. */
+export function failedSpans(bars: readonly RequestBar[]): FailedSpan[] {
+  const spans: FailedSpan[] = [];
+  for (const bar of bars.filter(({ main }) => main.outcome === 'failed')) {
+    const last = spans.at(-1);
+    const pause = last ? bar.main.first.sentAt - last.bars.at(-1)!.main.first.sentAt : 0;
+    if (last && pause <= SAME_SPAN.pause && bar.x - last.right <= SAME_SPAN.pixels) {
+      last.right = rightOf(bar);
+      last.bars.push(bar);
+    } else spans.push({ left: bar.x, right: rightOf(bar), bars: [bar] });
+  }
+  return spans;
+}
+
+/** Returns the failure at or before the pointer, if that is on a span of them. */
+export function failureAt(bars: readonly RequestBar[], x: number): RequestBar | undefined {
+  const span = failedSpans(bars).find(({ left, right }) => left - 2 <= x && x <= right + 2);
+  return span?.bars.findLast((bar) => bar.x <= x) ?? span?.bars[0];
 }
 
 export const isTroubled = ({ main }: RequestBar): boolean => main.outcome !== 'answered';

@@ -11,28 +11,33 @@ import { useRequestCount, useRequestPeriod, useStepCount } from '../../state/req
 import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick, TICK_MS } from '../../state/ui-tick.ts';
 import type { Chapter } from './chapters.ts';
-import { drawRequests, STRIP_SIZES, type Strip } from './draw-requests.ts';
-import { barAt, barText, isTroubled, type RequestBar, requestBars, updatedService } from './request-bars.ts';
+import { drawBand, drawFailures, type Strip } from './draw-requests.ts';
+import { barAt, barText, failureAt, isTroubled, type RequestBar, requestBars, updatedService } from './request-bars.ts';
 import { endOf, shownOf } from './track-axis.ts';
 import { TrackMap } from './track-map.ts';
-import { hasWaits, waitCurve } from './waiting-time.ts';
 
 /** While time plays, the strip is drawn this rarely. In between, a linear one is squeezed, down to this scale, to stay on the axis. */
 const REDRAW = { afterMs: 400, withoutNewsMs: 700, belowScale: 0.9 } as const;
 
+/** The canvas's height in pixels, which is that of the band in `track.css`. */
+const HEIGHT = 12;
+
 export interface RequestStripHandle {
   /** Goes to the request under the pointer. Returns false if there is none. */
   pick(clientX: number): boolean;
+  /** Describes the requests under the pointer. */
+  textAt(clientX: number): string;
 }
 
 interface Props {
   ref: Ref<RequestStripHandle>;
   width: number;
   chapters: readonly Chapter[];
-  sizeName: keyof typeof STRIP_SIZES;
+  /** The band's legend has the count of failures. */
+  saysCount: boolean;
 }
 
-export default function RequestStrip({ ref, width, chapters, sizeName }: Props): JSX.Element {
+export default function RequestStrip({ ref, width, chapters, saysCount }: Props): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const bars = useRef<readonly RequestBar[]>([]);
   const subject = useDrawings(({ requests }) => requests);
@@ -40,14 +45,13 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
   const since = useStepCount(({ step }) => step?.began ?? 0);
   const [failed, period] = [useRequestCount('failed'), useRequestPeriod()];
   const label = t`Requests: ${failed} failed ${period}`;
-  const hasPlot = useRequestHistory(hasWaits);
   const windowHeight = useWindowHeight();
-  const size = STRIP_SIZES[sizeName];
+  const isBand = subject !== undefined;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: The zoom of presentation mode follows the window.
   useEffect(() => {
     const element = canvas.current!;
-    const ctx = sizedContext(element, width, size);
+    const ctx = sizedContext(element, width);
     let drawn = { inputs: [] as unknown[], end: 0, wallMs: 0, rate: 0 };
     const isLinear = chapters.length === 1 && chapters[0]!.beats.length === 1;
     let squeezing: Animation | null = null;
@@ -70,9 +74,8 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
       const updated = services.find(({ name }) => name === subject) ?? updatedService(history, services);
       const map = new TrackMap(chapters, end);
       bars.current = requestBars(history, map, width, updated?.id);
-      const waits = waitCurve(history, end).map(({ at, wait }) => ({ x: Math.round(map.shareOf(at) * width), wait }));
-      const strip = { bars: bars.current, waits, width, size, since, now, updated, theme };
-      drawRequests(ctx, strip);
+      const strip = { bars: bars.current, width, height: HEIGHT, since, now, updated, theme };
+      (isBand ? drawBand : drawFailures)(ctx, strip);
       describe(element, strip);
       squeezing?.cancel();
       squeezing = rate > 0 ? squeeze(element, end / 1000 / rate) : null;
@@ -83,11 +86,14 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
       stop();
       squeezing?.cancel();
     };
-  }, [chapters, width, size, subject, since, theme, windowHeight]);
+  }, [chapters, width, subject, since, theme, windowHeight]);
 
   const barUnder = (clientX: number): RequestBar | undefined => {
+    // A lesson can hide the requests.
+    if (getComputedStyle(canvas.current!).visibility === 'hidden') return undefined;
     const box = canvas.current!.getBoundingClientRect();
-    return barAt(bars.current, ((clientX - box.left) / box.width) * width);
+    const x = ((clientX - box.left) / box.width) * width;
+    return (isBand ? barAt : failureAt)(bars.current, x);
   };
   useImperativeHandle(ref, () => ({
     pick(clientX) {
@@ -95,13 +101,13 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
       if (bar) void showRequest(bar);
       return bar !== undefined;
     },
+    textAt(clientX) {
+      const bar = barUnder(clientX);
+      return bar ? barText(bar) : '';
+    },
   }));
   return (
-    <div
-      {...(subject === undefined && { 'data-control': 'history', 'data-layer': 'network' })}
-      style={{ height: size.height }}
-      className="absolute bottom-[calc(100%-var(--row-top)+1px)] left-0 w-full"
-    >
+    <div {...(!isBand && { 'data-control': 'history', 'data-layer': 'network' })} className="track-requests">
       <canvas
         ref={canvas}
         role="slider"
@@ -112,17 +118,10 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
         data-own-page-keys=""
         className="size-full origin-left will-change-transform outline-offset-1 contain-strict"
         onKeyDown={(event) => onKey(event, bars.current)}
-        onPointerMove={({ currentTarget, clientX }) => {
-          const bar = barUnder(clientX);
-          currentTarget.title = bar ? barText(bar) : '';
-        }}
       />
-      {sizeName !== 'thin' && (
-        <p
-          className={`pointer-events-none absolute top-0 max-w-full overflow-x-clip bg-card/80 pr-1 text-ellipsis whitespace-nowrap text-t2 ${sizeName === 'large' ? 'text-body' : 'text-caption'} leading-none`}
-        >
-          <span className={failed > 0 ? 'text-danger' : ''}>{label}</span>
-          {hasPlot && ` · ${t`Curve: waiting time`}`}
+      {isBand && (
+        <p className="track-legend">
+          {saysCount ? label : t`Requests`}
           {subject && ` · ${t`Full colour: current version of ${subject}`}`}
         </p>
       )}
@@ -140,12 +139,12 @@ function squeeze(canvas: HTMLCanvasElement, doublingMs: number): Animation {
   return animateFromNow(canvas, { transform }, { duration: steps * TICK_MS.usual, easing: `steps(${steps})` });
 }
 
-function sizedContext(canvas: HTMLCanvasElement, width: number, size: Strip['size']): CanvasRenderingContext2D {
-  const ratio = devicePixelRatio * Math.max(1, canvas.getBoundingClientRect().height / size.height);
+function sizedContext(canvas: HTMLCanvasElement, width: number): CanvasRenderingContext2D {
+  const ratio = devicePixelRatio * Math.max(1, canvas.getBoundingClientRect().height / HEIGHT);
   canvas.width = Math.round(width * ratio);
-  canvas.height = Math.round(size.height * ratio);
+  canvas.height = Math.round(HEIGHT * ratio);
   const ctx = canvas.getContext('2d')!;
-  ctx.scale(canvas.width / width, canvas.height / size.height);
+  ctx.scale(canvas.width / width, canvas.height / HEIGHT);
   return ctx;
 }
 

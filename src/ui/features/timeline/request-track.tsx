@@ -8,18 +8,25 @@ import { type Followed, onStoryTime } from '../../state/followed.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
 import { useMeasure } from '../../views/canvas/measure.ts';
 import { chapterLabels } from '../../views/canvas/request/step-labels.ts';
-import { ChapterItem } from './chapter-list.tsx';
+import { ChapterItem, NARROW_TRACK } from './chapter-list.tsx';
+import { Rail } from './rail.tsx';
 import { CLICK_SLACK } from './track-axis.ts';
 
 export default function RequestTrack({ followed: { story, index } }: { followed: Followed }): JSX.Element {
   const snapshot = useCluster((state) => state.snapshot!);
   const [list, size] = useElementSize<HTMLOListElement>();
-  const row = { ...size, measure: useMeasure() };
+  const row = { width: size.width, measure: useMeasure(), isSolo: size.width < NARROW_TRACK };
   const { steps } = story;
   const length = lengthMs(story);
+  const spans = steps.map(({ startMs, endMs }) => ({ left: startMs / length, width: (endMs - startMs) / length }));
   const playhead = useRef<HTMLDivElement>(null);
+  const future = useRef<HTMLDivElement>(null);
   useLayoutEffect(
-    () => onStoryTime((ms) => playhead.current?.style.setProperty('translate', `${(ms / length) * size.width}px`)),
+    () =>
+      onStoryTime((ms) => {
+        for (const { current } of [playhead, future])
+          current?.style.setProperty('translate', `${(ms / length) * size.width}px`);
+      }),
     [length, size.width],
   );
 
@@ -73,7 +80,7 @@ export default function RequestTrack({ followed: { story, index } }: { followed:
           return (
             <ChapterItem
               key={step.startMs}
-              chapter={{ left: step.startMs / length, width: (step.endMs - step.startMs) / length }}
+              chapter={spans[position]!}
               look={step.kind === 'drop' ? 'stuck' : 'step'}
               row={row}
               labels={
@@ -84,6 +91,9 @@ export default function RequestTrack({ followed: { story, index } }: { followed:
           );
         })}
       </ol>
+      <Rail segments={spans} current={spans[index]} isStep>
+        <div ref={future} className="track-future" />
+      </Rail>
       <div ref={playhead} data-transient="" className="track-playhead" />
     </>
   );

@@ -1,99 +1,78 @@
-/** The time bar: play, clock, speed, the track, and the button that opens the History. */
+/** The time bar: play, clock and speed, the track, and Undo, Redo and History. */
 
 import { t } from '@lingui/core/macro';
-import { ChevronsRight, OctagonPause, X } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { ChevronsRight, History, OctagonPause, X } from 'lucide-react';
+import type { JSX, ReactNode } from 'react';
 import { lookAt, stopAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
-import { useHasLesson } from '../../state/activity/activity.ts';
 import { useCapability } from '../../state/capabilities.ts';
-import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
-import { useDrawings } from '../../state/drawings.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { isFollowing } from '../../state/followed.ts';
-import { useGuide } from '../../state/guide.ts';
-import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { showHistory, useSidePanel } from '../../state/side-panel.ts';
+import { hasOwnWorker } from '../../state/worker-client.ts';
+import { useElementSize } from '../../views/canvas/element-size.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 import { Track } from './track.tsx';
-import { Clock, PlayButton, Transport } from './transport.tsx';
+import { Clock, Transport } from './transport.tsx';
+import { RedoButton, UndoButton } from './undo-buttons.tsx';
 import { WayBack } from './way-back.tsx';
 
-export function TimeBar({ phone = false, isLow = false }: Pick<ScrubberProps, 'phone' | 'isLow'>) {
+/** Below these widths in pixels, the bar leaves to the track first the room of its words, and then that of its steps. */
+const LEAST_WIDTH = { words: 800, steps: 560 } as const;
+
+export function TimeBar({ phone = false }: { phone?: boolean }): JSX.Element {
   return (
-    <section aria-label={t`Time`} className="flex-none border-t border-line bg-card">
-      <Scrubber phone={phone} isLow={isLow}>
+    <section aria-label={t`Time`} className="flex-none">
+      <Scrubber phone={phone} hasUndo={hasOwnWorker()}>
         <HistoryButton />
       </Scrubber>
     </section>
   );
 }
 
-/** While time is paused, `slowed` and `skipping` tell what playing would do. */
-function paceNote({ time: { playing, slowed, skipping } }: ClusterState, isBrief: boolean): string | null {
-  if (slowed) return isBrief ? t`Slowed` : t`Slow motion: ${slowed}`;
-  if (!skipping) return null;
-  if (playing) return isBrief ? t`Skipping` : t`Skipping a wait`;
-  return isBrief ? t`Will skip` : t`Will skip a wait`;
-}
-
 interface ScrubberProps {
   phone?: boolean;
-  /** The window is short of height, so a chapter gets one line. */
-  isLow?: boolean;
-  /** The picture can spare the height for a larger strip of requests. */
-  mayGrow?: boolean;
-  /** They are placed after the track. */
+  hasUndo?: boolean;
+  /** They are placed last. */
   children?: ReactNode;
 }
 
-/** Nothing beside the track takes its width from a label that changes, so the track keeps its place. */
-export function Scrubber({ phone = false, isLow = false, mayGrow = !phone, children }: ScrubberProps) {
-  const hasLargeStrip = useDrawings(({ requests }) => requests !== undefined) && mayGrow;
-  const hasVirtualTime = useCapability('virtualTime');
-  const hidesCaption = useHiddenParts(({ hidden }) => hidden.includes('caption'));
-  const hasLesson = useHasLesson();
-  const needsRoom = useGuide(({ stage }) => stage !== null) || (phone && hasLesson);
-  const height = isLow || hidesCaption || needsRoom || !hasVirtualTime ? 'low' : phone ? 'thin' : 'tall';
-  const hasTwoRows = height === 'thin';
-  const row = hasTwoRows ? 'flex-wrap px-1' : phone ? 'h-12 px-1' : 'gap-x-1 px-2 narrow:flex-wrap';
-  const status = hasTwoRows ? 'w-0 flex-1' : phone ? 'w-32 flex-none' : 'w-46 flex-none @max-[560px]:w-32';
-  return (
-    <>
-      <WayBack />
-      <div className={`@container flex items-center ${row} ${hasLargeStrip ? 'mt-6' : ''}`}>
-        {hasVirtualTime && (phone && !hasTwoRows ? <PlayButton /> : <Transport />)}
-        <div className={`flex items-center ${hasVirtualTime ? status : ''}`}>
-          <Clock
-            saysLoading={phone}
-            mostDecimals={phone ? 2 : 3}
-            className={phone ? 'mx-1 text-small!' : 'mx-1 text-body!'}
-          />
-          <Pace phone={phone} />
-          <Breakpoints />
-        </div>
-        <Track
-          height={height}
-          hasLargeStrip={hasLargeStrip}
-          className={
-            hasTwoRows
-              ? '-order-1 mx-2 w-full'
-              : `mx-1.5 min-w-10 flex-1 ${phone ? '' : 'narrow:@max-[504px]:-order-1 narrow:@max-[504px]:basis-full'}`
-          }
-        />
-        {!(phone && hasVirtualTime) && <BackToNow />}
-        {children}
-      </div>
-    </>
-  );
-}
-
-function Pace({ phone }: { phone: boolean }): ReactNode {
+/** It is one row, as high as its track. Nothing beside the track takes its width from a label that changes. */
+export function Scrubber({ phone = false, hasUndo = false, children }: ScrubberProps): JSX.Element {
   const hasVirtualTime = useCapability('virtualTime');
   const showsPast = useCluster(isPast);
-  const note = useCluster((state) => paceNote(state, phone));
-  if (!hasVirtualTime) return <LiveNote showsPast={showsPast} />;
-  return phone && showsPast ? <BackToNow /> : <SpeedMenu note={note} />;
+  const [bar, { width }] = useElementSize<HTMLDivElement>('border');
+  const lacks = (least: number): boolean => phone || (width > 0 && width < least);
+  const [isTight, foldsSteps] = [lacks(LEAST_WIDTH.words), lacks(LEAST_WIDTH.steps)];
+  // A phone has one place for Undo and Back to now, and its Redo is in the More menu.
+  const hasOnlyUndo = phone && hasUndo && !showsPast;
+  return (
+    <div ref={bar} className="relative">
+      <WayBack />
+      <div className={`@container/time flex items-center ${isTight ? 'px-3 phone:pr-1' : 'gap-0.5 px-5'}`}>
+        {hasVirtualTime && <Transport foldsSteps={foldsSteps} />}
+        <div className={`flex flex-none items-center ${!hasVirtualTime ? '' : isTight ? 'min-w-22' : 'min-w-42'}`}>
+          <Clock
+            saysLoading={phone}
+            mostDecimals={isTight ? 0 : 3}
+            className={isTight ? 'ml-2 text-small!' : 'mr-0.5 ml-1 text-body!'}
+          />
+          {hasVirtualTime ? <SpeedMenu isTight={isTight} hasSteps={foldsSteps} /> : <LiveNote showsPast={showsPast} />}
+          <Breakpoints />
+        </div>
+        <Track className={`min-w-10 flex-1 ${isTight ? 'mr-2.5 ml-1' : 'mr-3 ml-1'}`} />
+        {hasOnlyUndo ? <UndoButton /> : <BackToNow />}
+        {hasUndo && !phone && (
+          <>
+            <UndoButton />
+            <RedoButton />
+          </>
+        )}
+        {children}
+      </div>
+    </div>
+  );
 }
 
 /** It keeps its room at the newest moment. */
@@ -109,10 +88,10 @@ function BackToNow(): ReactNode {
       tooltip={
         hasVirtualTime && !follows ? t`You are viewing the past. A change here starts a new branch.` : t`Back to now`
       }
-      className={`gap-0.5! px-1.5! ${showsPast ? '' : 'invisible'}`}
+      className={`gap-0.5! px-2! ${showsPast ? '' : 'invisible'}`}
       onClick={() => void lookAt('now')}
     >
-      <span className="@max-[1000px]:hidden">{t`Now`}</span>
+      <span className="@max-[1000px]/time:hidden">{t`Now`}</span>
     </Button>
   );
 }
@@ -129,12 +108,16 @@ export function HistoryButton(): ReactNode {
   return (
     <Button
       variant="quiet"
+      icon={History}
       id="history-button"
       data-control="history"
+      aria-label={t`History`}
       aria-expanded={isShown}
+      tooltip={t`Your actions, events, branches and bookmarks`}
+      className="px-2!"
       onClick={() => (isShown ? useSidePanel.setState({ historyOpen: false }) : showHistory())}
     >
-      {t`History`}
+      <span className="@max-[860px]/time:hidden">{t`History`}</span>
     </Button>
   );
 }
@@ -159,7 +142,7 @@ function Breakpoints() {
       sections={[{ title: t`Remove a breakpoint`, items }]}
       variant={condition ? 'primary' : 'default'}
       size="small"
-      className="ml-auto"
+      className="ml-1"
     />
   );
 }

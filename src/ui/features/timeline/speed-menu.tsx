@@ -1,53 +1,91 @@
-/** Chooses the speed of virtual time, and says when Auto speed overrides it. */
+/** Chooses how virtual time runs: its speed, Auto speed and Step by step. The button says when Auto speed overrides the speed. */
 import { t } from '@lingui/core/macro';
+import { FastForward, SkipBack, SkipForward, Snail } from 'lucide-react';
+import type { JSX } from 'react';
+import { stepBeat, toggleStepByStep } from '../../actions/step-by-step.ts';
 import { setAutoSpeed, setSpeed } from '../../actions/time-control.ts';
-import { Menu, type MenuSection } from '../../components/menu.tsx';
+import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
 import { rateText } from '../../narration/time-text.ts';
-import { useCluster, wantedTime } from '../../state/cluster-store.ts';
+import { type ClusterState, useCluster, wantedTime } from '../../state/cluster-store.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { useStories } from '../../state/stories.ts';
 
 const speeds = [0.1, 0.5, 1, 2, 10, 100];
 
-/** `note` says why time does not run at the chosen speed; null if it does. */
-export function SpeedMenu({ note }: { note: string | null }) {
-  const speed = useCluster((state) => wantedTime(state).speed);
-  const isAuto = useCluster((state) => Object.values(wantedTime(state).pace).includes(true));
-  const sections = (): MenuSection[] => [
-    {
-      title: t`Speed`,
-      selection: 'single',
-      items: [...new Set([...speeds, speed])]
-        .sort((a, b) => a - b)
-        .map((one) => ({ label: rateText(one), checked: one === speed, onAction: () => setSpeed(one) })),
-    },
-    {
-      selection: 'multiple',
-      items: [
-        {
-          label: t`Auto speed`,
-          description: t`Slows down for elections and scheduling, and skips waits`,
-          checked: isAuto,
-          onAction: () => setAutoSpeed(!isAuto),
-        },
-      ],
-    },
+/** Says why time does not run at the chosen speed, or would not if it played. */
+function paceNote({ time: { playing, slowed, skipping } }: ClusterState): string | null {
+  if (slowed) return t`Slow motion: ${slowed}`;
+  if (!skipping) return null;
+  return playing ? t`Skipping a wait` : t`Will skip a wait`;
+}
+
+function stepItems(disabled: boolean): MenuItem[] {
+  return [
+    { label: t`Step back`, icon: SkipBack, disabled, onAction: () => void stepBeat('previous') },
+    { label: t`Step forward`, icon: SkipForward, disabled, onAction: () => void stepBeat('next') },
   ];
-  const text = note ?? rateText(speed);
+}
+
+interface Props {
+  /** Icons replace the words. */
+  isTight: boolean;
+  /** The bar has no room for Step back and Step forward. */
+  hasSteps: boolean;
+}
+
+export function SpeedMenu({ isTight, hasSteps }: Props): JSX.Element {
+  const speed = useCluster((state) => wantedTime(state).speed);
+  const playing = useCluster((state) => wantedTime(state).playing);
+  const isAuto = useCluster((state) => Object.values(wantedTime(state).pace).includes(true));
+  const isSlowed = useCluster(({ time }) => time.slowed !== null);
+  const isWithheld = useCluster(({ withheld }) => withheld !== null);
+  const note = useCluster(paceNote);
+  const stepByStep = useStories((state) => state.stepByStep);
+  const hidden = useHiddenParts((state) => state.hidden);
+  const sections = (): MenuSection[] => {
+    const autoSpeed = {
+      label: t`Auto speed`,
+      description: t`Slows down for elections and scheduling, and skips waits`,
+      checked: isAuto,
+      onAction: () => setAutoSpeed(!isAuto),
+    };
+    const stepping = {
+      label: t`Step by step`,
+      description: t`Pause at each step until you press Next`,
+      checked: stepByStep,
+      onAction: toggleStepByStep,
+    };
+    return [
+      {
+        title: t`Speed`,
+        selection: 'single',
+        items: [...new Set([...speeds, speed])]
+          .sort((a, b) => a - b)
+          .map((one) => ({ label: rateText(one), checked: one === speed, onAction: () => setSpeed(one) })),
+      },
+      { selection: 'multiple', items: hidden.includes('story') ? [autoSpeed] : [autoSpeed, stepping] },
+      ...(hasSteps && !hidden.includes('history') ? [{ items: stepItems(isWithheld) }] : []),
+    ];
+  };
+  const rate = rateText(speed);
+  const isOverridden = playing && note !== null;
+  const text = isOverridden ? note : note ? `${rate}, ${note}` : rate;
+  const override = isTight
+    ? { icon: isSlowed ? Snail : FastForward }
+    : { children: isSlowed ? t`slow motion` : t`skipping` };
   return (
-    <Menu
-      variant="quiet"
-      aria-label={t`Speed: ${text}`}
-      placement="top start"
-      sections={sections}
-      chevron={note === null}
-      className="min-w-6 shrink! px-1!"
-    >
-      <span
-        className={
-          note ? 'line-clamp-2 text-left text-caption/3.5 font-semibold whitespace-normal text-accent' : 'truncate'
-        }
-      >
-        {text}
-      </span>
-    </Menu>
+    <>
+      <Menu
+        variant="quiet"
+        aria-label={t`Speed: ${text}`}
+        tooltip={note ?? t`Speed`}
+        placement="top start"
+        sections={sections}
+        chevron={false}
+        className="min-w-7 px-1.5! text-small!"
+        {...(isOverridden ? override : { children: rate })}
+      />
+      {!playing && !isTight && <span className="ml-0.5 text-small text-t3">{t`paused`}</span>}
+    </>
   );
 }

@@ -3,15 +3,24 @@ import type { JSX } from 'react';
 import { useGuide } from '../../state/guide.ts';
 import { useShownStory } from '../../state/stories.ts';
 import ChapterList from './chapter-list.tsx';
-import { useChapters } from './use-chapters.ts';
+import { Rail } from './rail.tsx';
+import { useChapters, useCurrentChapter } from './use-chapters.ts';
 
 export function StorySteps(): JSX.Element {
   const chapters = useChapters(1, { hasNames: false });
+  const current = useCurrentChapter(chapters);
   const hasStory = useShownStory() !== null;
   const hasScene = useGuide(({ stage }) => stage !== null);
   return (
-    <div data-track="thin" className="-mt-1.5 flex-1">
-      {hasStory && !hasScene && <ChapterList chapters={chapters} />}
+    <div data-track="" className="mx-3 h-8! flex-1">
+      {hasStory && !hasScene && (
+        <>
+          <ChapterList chapters={chapters} current={current} />
+          <Rail segments={chapters} current={current} isStep>
+            <div className="track-future" style={{ left: `${100 * (current.left + current.width)}%` }} />
+          </Rail>
+        </>
+      )}
     </div>
   );
 }

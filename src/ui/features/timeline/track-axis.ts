@@ -12,3 +12,6 @@ export const reportedEndOf = ({ time, snapshot }: ClusterState): Micros =>
 
 /** A pointer that moves less than this many pixels has clicked, not dragged. */
 export const CLICK_SLACK = 4;
+
+/** The type of the labels in `track.css`, and the pixels that stay free after each. */
+export const LABEL = { size: 13, regular: 400, bold: 700, gap: 8 } as const;

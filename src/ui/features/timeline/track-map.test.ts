@@ -87,6 +87,14 @@ test('a story opens when the playhead enters it', () => {
   );
 });
 
+test.each([0, SECOND, HOUR])('a drag that begins at %i reaches every step of every named action', (now) => {
+  const beats = [...failover(SECOND), ...scaling(HOUR)];
+  const { map } = track(beats, 2 * HOUR, now);
+  const stepAt = (at) => beats.findLast((beat) => beat.at <= at)?.story?.step;
+  const reached = Array.from({ length: 801 }, (_, x) => stepAt(map.timeAt(x / 800)));
+  expect(new Set(reached)).toEqual(new Set(beats.map(({ at }) => stepAt(at))));
+});
+
 test.each([360, 500, 800])('each of 60 actions is legible or folded in %i px', (width) => {
   const beats = Array.from({ length: 60 }, (_, index) => scaling((index + 1) * 30 * SECOND)).flat();
   for (const now of [0, 900 * SECOND, HOUR]) {

@@ -18,20 +18,20 @@ import { lookAt, scrubTo } from '../../actions/time-control.ts';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { type ClusterState, isPast, outagesShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
+import { useDrawings } from '../../state/drawings.ts';
 import { useFollowed } from '../../state/followed.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick, TICK_MS, tickAfter } from '../../state/ui-tick.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
-import ChapterList, { nextAction } from './chapter-list.tsx';
-import type { Chapter } from './chapters.ts';
+import ChapterList from './chapter-list.tsx';
+import { type Chapter, chapterAt } from './chapters.ts';
 import { type Milestone, milestonesOf, placeMilestones } from './milestones.ts';
+import { Rail } from './rail.tsx';
 import type { RequestStripHandle } from './request-strip.tsx';
 import { CLICK_SLACK, endOf, reportedEndOf, shownOf } from './track-axis.ts';
 import { TrackMap } from './track-map.ts';
-import { useChapters } from './use-chapters.ts';
-import { hasWaits } from './waiting-time.ts';
-import './track.css';
+import { nextAction, useChapters, useCurrentChapter } from './use-chapters.ts';
 
 const OutageMarks = lazyWithRetry(() => import('./outage-marks.tsx'));
 const RequestTrack = lazyWithRetry(() => import('./request-track.tsx'));
@@ -40,24 +40,18 @@ const RequestStrip = lazyAfter(Promise.resolve(), () => import('./request-strip.
 const SECOND: Micros = 1_000_000;
 /** The playhead is moved when it is this far from its place. */
 const STEP_PIXELS = 2;
+/** An outage of fewer pixels is hard to hit, so a click on it leads to its start. A longer one is shown where it is clicked. */
+const SHORT_OUTAGE = 24;
+/** A pointer this many pixels above the rail is still on it. */
+const RAIL_SLACK = 3;
 
 function readMilestones(): Milestone[] {
   const { events, snapshot } = useCluster.getState();
   return milestonesOf(events.list, snapshot);
 }
 
-export type TrackHeight = 'tall' | 'low' | 'thin';
-
-const STRIPS = {
-  tall: { usual: 'small', withPlot: 'medium' },
-  low: { usual: 'small', withPlot: 'small' },
-  thin: { usual: 'thin', withPlot: 'small' },
-} as const;
-
 interface Props {
-  height: TrackHeight;
-  hasLargeStrip: boolean;
-  /** Leaves out the chapters. */
+  /** Leaves out the chapters. A talk shows the band of requests so. */
   isLinear?: boolean;
   className: string;
 }
@@ -66,7 +60,7 @@ export function Track(props: Props): JSX.Element {
   const followed = useFollowed();
   if (!followed) return <SessionTrack {...props} />;
   return (
-    <div data-track={props.height} className={`isolate ${props.className}`}>
+    <div data-track="" className={props.className}>
       <Suspense fallback={null}>
         <RequestTrack followed={followed} />
       </Suspense>
@@ -77,15 +71,16 @@ export function Track(props: Props): JSX.Element {
 /** Where the pointer has put the handle. The time alone does not say, because an action's name can span none. */
 type Pin = { current: { share: number; at: Micros } | null };
 
-function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Props) {
+function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
   const [isHeld, setHeld] = useState(false);
   const pin: Pin = useRef(null);
-  const hasPlot = useRequestHistory(hasWaits);
+  const isBand = useDrawings(({ requests }) => requests !== undefined);
   const strip = useRef<RequestStripHandle>(null);
   const hasRequests = useRequestHistory(({ groups }) => groups.length > 0);
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   const [slider, { width }] = useElementSize<HTMLDivElement>();
-  const chapters = useChapters(width, { isHeld, isLinear, hasPlot });
+  const chapters = useChapters(width, { isHeld, isLinear });
+  const current = useCurrentChapter(chapters);
   const milestones = useThrottled(subscribeToEvents, readMilestones, 500);
   const outages = useCluster(outagesShown);
   const mapOf = (state: ClusterState): TrackMap => new TrackMap(chapters, reportedEndOf(state));
@@ -94,6 +89,8 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
   // Labels are placed again when their sides change. `followTime` moves them.
   useCluster((state) => String(place(mapOf(state)).map(({ id, side }) => [id, side])));
   const map = mapOf(useCluster.getState());
+  const placed = place(map);
+  const passedAt = useCluster(({ snapshot }) => placed.findLast(({ at }) => at <= (snapshot?.now ?? 0))?.at ?? 0);
   useLayoutEffect(() => (slider.current ? followTime(slider.current, chapters, width, pin) : undefined));
 
   const drag = useRef<{ from: number; target: EventTarget; hasMoved: boolean } | null>(null);
@@ -116,17 +113,22 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
     pin.current = share > 0.995 || at >= end ? null : { share: Math.max(0, share), at };
     void scrubTo(pin.current?.at ?? Number.MAX_SAFE_INTEGER);
   };
-  const onPointerUp = (event: PointerEvent) => {
+  const isOnRail = ({ clientY, currentTarget }: PointerEvent): boolean =>
+    clientY >= currentTarget.querySelector('.track-rail')!.getBoundingClientRect().top - RAIL_SLACK;
+  const onPointerUp = (event: PointerEvent): void => {
     if (!drag.current || drag.current.hasMoved) return;
-    if (drag.current.target instanceof HTMLCanvasElement && strip.current?.pick(event.clientX)) return;
-    const id = (drag.current.target as HTMLElement).closest<HTMLElement>('[data-event]')?.dataset.event;
+    const target = drag.current.target as HTMLElement;
     // The track has captured the pointer, so that a drag can begin on a name.
-    if (drag.current.target instanceof HTMLButtonElement) drag.current.target.click();
-    else if (id) void lookAt({ event: Number(id) });
+    if (target instanceof HTMLButtonElement) return target.click();
+    if (isOnRail(event) && strip.current?.pick(event.clientX)) return;
+    const id = target.closest<HTMLElement>('[data-event]')?.dataset.event;
+    const outage = target.closest<HTMLElement>('[data-outage]');
+    if (id) void lookAt({ event: Number(id) });
+    else if (outage && outage.offsetWidth < SHORT_OUTAGE) void lookAt({ at: Number(outage.dataset.seenAt) });
     else scrub(event);
   };
   return (
-    <div data-track={height} data-plot={(hasPlot && !hasLargeStrip) || undefined} className={`isolate ${className}`}>
+    <div data-track={isBand ? 'band' : ''} className={className}>
       <div
         className="h-full cursor-pointer touch-none select-none"
         onPointerDown={(event) => {
@@ -137,6 +139,7 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
           setHeld(true);
         }}
         onPointerMove={(event) => {
+          event.currentTarget.title = (!drag.current && isOnRail(event) && strip.current?.textAt(event.clientX)) || '';
           if (!drag.current) return;
           drag.current.hasMoved ||= Math.abs(event.clientX - drag.current.from) > CLICK_SLACK;
           if (drag.current.hasMoved) scrub(event);
@@ -144,6 +147,9 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
         onPointerUp={onPointerUp}
         onLostPointerCapture={() => {
           drag.current = null;
+          // Folded actions have too few pixels for their steps, so the one that the handle is dropped on opens.
+          const kind = pin.current && chapterAt(chapters, pin.current.at).kind;
+          if (kind === 'earlier' || kind === 'later') pin.current = null;
           setHeld(pin.current !== null);
         }}
       >
@@ -158,37 +164,35 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
           onKeyDown={(event) => onKey(event, milestones, outages)}
         >
           <div className="track-row">
-            <div className="absolute inset-x-0 top-1/2 h-[3px] -translate-y-1/2 rounded-full bg-line2" />
-            {place(map).map(({ id, at, label, isFailure, side }) => (
+            {placed.map(({ id, at, label, isFailure, side }) => (
               <span
                 key={id}
                 data-event={id}
                 title={`${timeText(at, 0)} ${label}`}
                 data-at={at}
-                className={`absolute top-1/2 left-0 will-change-transform flex h-3.5 -translate-y-1/2 items-center gap-1.5 text-small whitespace-nowrap hover:text-t1 ${
-                  isFailure ? 'text-danger' : 'text-t2'
-                } ${side === null ? '-translate-x-1/2' : 'bg-card px-1'} ${
-                  side === 'left' ? 'ml-[9px] -translate-x-full flex-row-reverse' : side === 'right' ? '-ml-[9px]' : ''
-                }`}
+                className={`absolute left-0 h-full min-w-3 leading-6 will-change-transform hover:underline ${
+                  isFailure ? 'text-danger' : 'hover:text-t1'
+                } ${side === 'left' ? '-translate-x-full' : ''}`}
               >
-                <span className="size-2.5 flex-none rounded-full bg-current" />
                 {side && label}
               </span>
             ))}
           </div>
         </div>
-        {chapters.length > 1 && <ChapterList chapters={chapters} />}
-        {hasRequests && !isWithheld && width > 0 && (
-          <RequestStrip
-            ref={strip}
-            chapters={chapters}
-            width={width}
-            sizeName={hasLargeStrip ? 'large' : STRIPS[height][hasPlot ? 'withPlot' : 'usual']}
-          />
-        )}
+        {chapters.length > 1 && <ChapterList chapters={chapters} current={current} />}
+        <Rail segments={chapters} current={chapters.length > 1 ? current : undefined} isStep={current.story !== null}>
+          {chapters.length === 1 && <div data-at={passedAt} className="track-current w-full" />}
+          <Suspense fallback={null}>{outages.length > 0 && <OutageMarks spans={outages} map={map} />}</Suspense>
+          <div className="track-future" />
+          {hasRequests && !isWithheld && width > 0 && (
+            <RequestStrip ref={strip} chapters={chapters} width={width} saysCount={isLinear} />
+          )}
+          {placed.map(({ id, at }) => (
+            <div key={id} data-at={at} className="track-joint" />
+          ))}
+        </Rail>
         <div data-transient="" className="track-playhead" />
       </div>
-      <Suspense fallback={null}>{outages.length > 0 && <OutageMarks spans={outages} map={map} />}</Suspense>
     </div>
   );
 }
@@ -209,7 +213,7 @@ function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: nu
     const share = pin.current?.at === shown ? pin.current.share : nextAction(chapters, state)?.left;
     const handle = share === undefined ? xOf(shown) : Math.round(share * width);
     // A custom property on the track would restyle everything inside it.
-    for (const mark of track.querySelectorAll<HTMLElement>('[data-at], .track-playhead')) {
+    for (const mark of track.querySelectorAll<HTMLElement>('[data-at], .track-playhead, .track-future')) {
       const { at, until } = mark.dataset;
       const [left, right] = [at ? xOf(Number(at)) : handle, until ? width - xOf(Number(until)) : 0];
       if (!isNew(mark, `${left} ${right}`)) continue;

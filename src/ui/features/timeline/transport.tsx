@@ -1,7 +1,7 @@
 /** The basic controls of virtual time: play, step, and the clock. */
 
 import { t } from '@lingui/core/macro';
-import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
+import { Pause, Play, SkipBack, SkipForward } from 'lucide-react';
 import { type JSX, useEffect, useLayoutEffect, useRef } from 'react';
 import { onSpareClick } from '../../actions/clicker.ts';
 import { stepBeat } from '../../actions/step-by-step.ts';
@@ -14,8 +14,11 @@ import { useIsUnguided } from '../../state/guide.ts';
 import { onTick, tickAfter } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 
-/** Play, between Previous and Next. Those are off during an incident, because their stops would give its fault away. */
-export function Transport(): JSX.Element {
+/**
+ * Play, between the steps back and forward. Those are off during an incident, because their stops would give its fault away.
+ * With `foldsSteps`, the speed's menu has them.
+ */
+export function Transport({ foldsSteps }: { foldsSteps: boolean }): JSX.Element {
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   const hasKeys = useIsUnguided() && !isWithheld;
   useEffect(
@@ -23,16 +26,13 @@ export function Transport(): JSX.Element {
       hasKeys ? onSpareClick((direction) => void stepBeat(direction === 'next' ? 'next' : 'previous')) : undefined,
     [hasKeys],
   );
-  const shared = {
-    'data-control': 'history',
-    disabled: isWithheld,
-    className: 'phone:border-0 phone:bg-transparent desktop:@max-[560px]:hidden',
-  };
+  if (foldsSteps) return <PlayButton />;
+  const shared = { variant: 'quiet', 'data-control': 'history', disabled: isWithheld } as const;
   return (
     <>
       <Button
         {...shared}
-        icon={ChevronLeft}
+        icon={SkipBack}
         aria-label={t`Step back`}
         {...(hasKeys && { shortcut: 'PageUp' })}
         onClick={() => void stepBeat('previous')}
@@ -40,7 +40,7 @@ export function Transport(): JSX.Element {
       <PlayButton />
       <Button
         {...shared}
-        icon={ChevronRight}
+        icon={SkipForward}
         aria-label={t`Step forward`}
         {...(hasKeys && { shortcut: 'PageDown' })}
         onClick={() => void stepBeat('next')}
@@ -49,22 +49,21 @@ export function Transport(): JSX.Element {
   );
 }
 
-export function PlayButton() {
+/** It takes the accent while time stands still. */
+function PlayButton(): JSX.Element {
   const playing = useCluster((state) => wantedTime(state).playing);
   return (
     <Button
-      variant="inverse"
+      variant={playing ? 'inverse' : 'primary'}
+      size="large"
       icon={playing ? Pause : Play}
       aria-label={playing ? t`Pause` : t`Play`}
       shortcut="Space"
       onClick={togglePlaying}
-      className="[&>svg]:fill-current"
+      className="rounded-full! [&>svg]:size-4 [&>svg]:fill-current"
     />
   );
 }
-
-/** The least width of the clock, in characters. */
-const LEAST_DIGITS = 7;
 
 interface ClockProps {
   className?: string;
@@ -88,7 +87,7 @@ export function Clock({ className = '', mostDecimals = 3, saysLoading = false }:
       const text = isLoading ? t`Loading` : timeText(now, decimals);
       if (text === shown || !ref.current) return;
       ref.current.textContent = text;
-      if (text.length !== shown.length) ref.current.style.width = `${Math.max(LEAST_DIGITS, text.length)}ch`;
+      if (text.length !== shown.length) ref.current.style.width = `${text.length}ch`;
       shown = text;
     };
     tick();
@@ -101,7 +100,7 @@ export function Clock({ className = '', mostDecimals = 3, saysLoading = false }:
       role="timer"
       aria-label={hasVirtualTime ? t`Virtual time` : t`Time of day`}
       aria-live="off"
-      className={`block h-6 flex-none overflow-hidden text-center text-lens leading-6 font-semibold whitespace-nowrap contain-strict ${className}`}
+      className={`block h-6 flex-none overflow-hidden text-lens leading-6 font-semibold whitespace-nowrap contain-strict ${className}`}
     />
   );
 }

@@ -25,7 +25,7 @@ export interface ActionEntry {
   key: string;
   /** The first entry is the `setup`. An `unprompted` one happened without an action. */
   kind: 'setup' | 'action' | 'unprompted';
-  /** As Undo names it, in its tooltip and on its button. */
+  /** As Undo names it. The track has the brief name. */
   name: string;
   briefName: string;
   from: Micros;

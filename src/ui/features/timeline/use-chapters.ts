@@ -5,8 +5,8 @@ import { NO_BEATS } from '../../../protocol/beat.ts';
 import type { StoryStep } from '../../../protocol/story.ts';
 import { beatsShown, type ClusterState, useCluster } from '../../state/cluster-store.ts';
 import { useMeasure } from '../../views/canvas/measure.ts';
-import { type Chapter, chaptersOf, lastGapGrowth, storyAt } from './chapters.ts';
-import { reportedEndOf } from './track-axis.ts';
+import { type Chapter, chapterAt, chaptersOf, lastGapGrowth, storyAt } from './chapters.ts';
+import { LABEL, reportedEndOf } from './track-axis.ts';
 import { type ActionEntry, entriesOf, useActions } from './use-actions.ts';
 
 /** Returns the step that the story at the playhead cannot complete. */
@@ -16,35 +16,41 @@ export function stuckStepOf({ snapshot }: ClusterState): StoryStep | undefined {
 }
 
 /** Returns true if the playhead is where the entry's `before` leads. */
-export function isJustBefore({ from, after }: ActionEntry, { snapshot, time }: ClusterState): boolean {
+function isJustBefore({ from, after }: ActionEntry, { snapshot, time }: ClusterState): boolean {
   if (!snapshot || time.newest === null) return false;
   return snapshot.now === from - 1 || (snapshot.now === from && snapshot.eventCount <= after);
 }
 
+/** Returns the name of the action that the playhead is just before. Several actions can share a time. */
+export const nextAction = (chapters: readonly Chapter[], state: ClusterState): Chapter | undefined =>
+  chapters.find(({ kind, entries }) => kind === 'action' && isJustBefore(entries[0]!, state));
+
+export const useCurrentChapter = (chapters: readonly Chapter[]): Chapter =>
+  useCluster((state) => nextAction(chapters, state) ?? chapterAt(chapters, state.snapshot?.now ?? 0));
+
 /** While `isHeld`, as during a drag, they stay as they are. */
-export function useChapters(
-  width: number,
-  { isHeld = false, isLinear = false, hasNames = true, hasPlot = false },
-): readonly Chapter[] {
+export function useChapters(width: number, { isHeld = false, isLinear = false, hasNames = true }): readonly Chapter[] {
   const [all, measure] = [useActions(), useMeasure()];
   const entries = useMemo(() => (hasNames && !isLinear ? all : entriesOf([], NO_BEATS)), [all, hasNames, isLinear]);
   const inputsOf = (state: ClusterState) => {
     const beats = isLinear ? NO_BEATS : beatsShown(state);
     const now = state.snapshot?.now ?? 0;
     const next = entries.findIndex((entry) => isJustBefore(entry, state));
-    const current = next >= 0 ? next : entries.findLastIndex(({ from }) => from <= now);
+    const atPlayhead = next >= 0 ? next : entries.findLastIndex(({ from }) => from <= now);
+    // The setup leaves its room to the first story, so that a drag from the start has the steps ahead of it.
+    const isLeadIn = atPlayhead === 0 && entries.length > 1 && storyAt(beats, entries[0]!, now) === null;
+    const current = isLeadIn ? 1 : atPlayhead;
     const isStuck = next < 0 && stuckStepOf(state) !== undefined;
     const isOver = next < 0 && !isStuck && !beats.findLast(({ at }) => at <= now)?.story;
-    // The milliseconds of a story that is over would leave no room for the queues' rise and fall.
-    const favoursGaps = hasPlot && isOver && Boolean(state.snapshot?.taskLoads?.length);
     const [open, growth] = [storyAt(beats, entries[current]!, now), lastGapGrowth(beats, reportedEndOf(state))];
-    return { entries, beats, current, open, isStuck, isOver, favoursGaps, growth };
+    return { entries, beats, current, open, isStuck, isOver, growth };
   };
   const last = useRef<ReturnType<typeof inputsOf>>(null);
   const inputs = useCluster(useShallow((state) => (isHeld && last.current) || inputsOf(state)));
   last.current = inputs;
   return useMemo(
-    () => chaptersOf(inputs.entries, inputs.beats, { ...inputs, width }, (text) => measure(text, 12, 600)),
+    () =>
+      chaptersOf(inputs.entries, inputs.beats, { ...inputs, width }, (text) => measure(text, LABEL.size, LABEL.bold)),
     [inputs, width, measure],
   );
 }

@@ -1,10 +1,11 @@
-/** A change in the past starts a branch, and the later work seems gone. This bar leads back to it until it is closed. */
+/** A change in the past starts a branch, and the later work seems gone. This notice floats above the bar, and leads back to it. */
 
 import { t } from '@lingui/core/macro';
-import { GitBranch, X } from 'lucide-react';
+import { GitBranch } from 'lucide-react';
 import type { JSX } from 'react';
 import { showBranch } from '../../actions/time-control.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
+import { floatingCard } from '../../components/surfaces.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 
@@ -15,17 +16,12 @@ export function WayBack(): JSX.Element | null {
   if (!from) return null;
   const [time, id] = [timeText(from.at, 1), from.branch];
   return (
-    <div className="mb-1 flex items-center gap-x-3 bg-accent-soft py-0.5 pr-1 pl-3 text-small phone:gap-x-1">
+    <div
+      className={`absolute inset-x-2 bottom-full z-20 mx-auto mb-2 flex w-fit items-center gap-2 py-1.5 pr-1.5 pl-3 text-small phone:gap-1 ${floatingCard}`}
+    >
       <p role="status" className="min-w-0">{t`A new branch began at ${time}. Your later work is kept.`}</p>
       <Button size="small" icon={GitBranch} onClick={() => void showBranch(id)}>{t`Back to branch ${id}`}</Button>
-      <Button
-        variant="quiet"
-        size="small"
-        icon={X}
-        aria-label={t`Stay on this branch`}
-        className="ml-auto"
-        onClick={useCluster.getState().quietBranch}
-      />
+      <CloseButton size="small" aria-label={t`Stay on this branch`} onClick={useCluster.getState().quietBranch} />
     </div>
   );
 }

@@ -1,0 +1,42 @@
+/** The line of the track, cut into one rounded segment for each chapter. `track.css` has the order of its layers. */
+import type { JSX, ReactNode } from 'react';
+import './track.css';
+
+/** A part of the track, in shares of its width. */
+export interface Span {
+  left: number;
+  width: number;
+}
+
+/** A smaller share of the track is less than the space between two segments. */
+export const MIN_SHARE = 0.003;
+
+interface Props {
+  segments: readonly Span[];
+  /** The blue segment, if the children do not draw it. */
+  current: Span | undefined;
+  /** The current segment is a story's step, and stays blue during an outage. */
+  isStep: boolean;
+  /** Further layers. One of them is the `track-future`, which begins at the playhead. */
+  children: ReactNode;
+}
+
+export function Rail({ segments, current, isStep, children }: Props): JSX.Element {
+  const starts = new Set([0, ...segments.filter(({ width }) => width >= MIN_SHARE).map(({ left }) => left)]);
+  return (
+    <div className="track-rail">
+      {current && (
+        <div
+          className="track-current"
+          data-is-step={isStep || undefined}
+          style={{ left: `${100 * current.left}%`, width: `${100 * current.width}%` }}
+        />
+      )}
+      {children}
+      {[...starts].map((left) => (
+        <div key={left} className="track-joint" style={{ left: `${100 * left}%` }} />
+      ))}
+      <div className="track-joint left-[calc(100%+3px)]" />
+    </div>
+  );
+}
