@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { type CSSProperties, type MouseEvent, Suspense } from 'react';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { card } from '../components/surfaces.ts';
-import { useHasSheet } from '../state/activity/activity.ts';
+import { useHasLesson, useHasSheet } from '../state/activity/activity.ts';
 import { SCROLLING } from '../state/breakpoints.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
@@ -34,6 +34,7 @@ export function Desktop() {
   const textSize = useTerminalTextSize((state) => state.docked);
   const dock = dockHeights({ pageHeight, chosen, stepRows, textSize });
   const covered = useDock(isDockRaised) ? dock.raised - dock.resting : 0;
+  const hasLesson = useHasLesson();
   const isTesting = useFailureTest((state) => state.isOpen);
   const isInspecting = useCluster((state) => state.isInspecting);
   const hasPanel = useSidePanel((state) => state.historyOpen) || isInspecting || isTesting;
@@ -49,7 +50,11 @@ export function Desktop() {
         <GuideColumn />
         <div data-control="cluster" className="flex min-w-0 flex-1 flex-col">
           <div className="relative flex min-h-0 flex-1" style={{ '--covered': `${covered}px` } as CSSProperties}>
-            <main className="flex min-h-0 min-w-0 flex-1" onClickCapture={lowerForPicture}>
+            <main
+              className="flex min-h-0 min-w-0 flex-1"
+              data-beside-lesson={hasLesson || undefined}
+              onClickCapture={lowerForPicture}
+            >
               <ErrorBoundary>
                 <ViewOrComparison />
               </ErrorBoundary>

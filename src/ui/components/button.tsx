@@ -28,7 +28,7 @@ const OUTLINED = 'outlined:border outlined:border-line2';
 const variants: Record<ButtonVariant, string> = {
   primary: 'bg-accent font-[650] text-on-inverse focus-visible:outline-offset-2 enabled:hover:brightness-110',
   inverse: 'bg-inverse font-semibold text-on-inverse focus-visible:outline-offset-2',
-  default: `bg-raise font-medium text-t1 enabled:hover:bg-line2/35 aria-pressed:bg-accent-soft aria-pressed:text-accent ${OUTLINED}`,
+  default: `bg-raise font-medium text-t1 enabled:hover:bg-line2/25 aria-pressed:bg-accent-soft aria-pressed:text-accent ${OUTLINED}`,
   inviting: `bg-accent-soft font-[650] text-accent enabled:hover:inset-ring enabled:hover:inset-ring-accent ${OUTLINED}`,
   quiet:
     'font-medium text-t2 enabled:hover:bg-raise enabled:hover:text-t1 aria-expanded:bg-raise aria-expanded:text-t1 aria-pressed:bg-raise aria-pressed:text-t1',

@@ -36,7 +36,7 @@ export function FittedText({
           <b className={`block font-bold tracking-[-0.01em] in-data-tight:inline ${isAlarming ? 'text-danger' : ''}`}>
             <WithCode text={lead} misfit={misfit} prose={withShrinkingNames} />
           </b>{' '}
-          <span className="mt-[0.1em] block text-[max(13px,0.715em)] text-t2 in-data-tight:inline in-data-tight:text-[1em]">
+          <span className="mt-[0.1em] block min-h-[1.2em] text-[max(13px,0.715em)] text-t2 in-data-tight:inline in-data-tight:text-[1em]">
             <WithCode text={rest} prose={withShrinkingNames} />
             {/* A screen reader would read the whole caption again for each new count. */}
             {visitors && (
