@@ -72,7 +72,7 @@ export class Reading {
 /** The drawings in a lesson's text are the player's, so they need their Tailwind classes. */
 async function drawingRules() {
   const folder = 'src/ui/player/text/figures';
-  const theme = read('src/ui/look/page.css').match(/^@theme[^}]+\}/gm) ?? [];
+  const theme = read('src/ui/look/page.css').match(/^@theme.*?^\}/gms) ?? [];
   const { build } = await compile(
     [read('node_modules/tailwindcss/theme.css'), ...theme, '@tailwind utilities;'].join('\n'),
   );
