@@ -101,7 +101,9 @@ test('the main job can be done by keyboard alone @long', async ({ swarm }) => {
   await key('Shift+Escape');
   await expect(swarm.hostButton).toBeFocused();
 
-  await tabTo('Kill the leader', 'Shift+Tab');
+  await tabTo('Faults', 'Shift+Tab');
+  await key('Enter');
+  await expect(page.getByRole('menuitem', { name: 'Kill the leader' })).toBeFocused();
   await key('Enter');
   await expect(swarm.hostButton).toHaveText('node2');
   await swarm.advance(70);

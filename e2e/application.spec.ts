@@ -314,7 +314,7 @@ test('a lesson draws a typed request and its backends in place of the hint, and 
       '```step\ndraw: [requests, backends demo_customers]\n```',
       'Look at the path.',
       '## List',
-      '```step\nview: overview\npanels: [terminal]\nrows: 9\ndraw: [slot]\n```',
+      '```step\nview: overview\npanels: [terminal]\ndraw: [slot]\n```',
       '```run\n!container-crash {{host:demo_viz}} demo_viz 137\nwait 20\n```',
       'Look at the services.',
     ].join('\n\n'),

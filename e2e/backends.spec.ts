@@ -77,9 +77,11 @@ test('a task waits outside the list until it is healthy, and gossip adds and rem
   await expect(outside(swarm).locator('[data-drawing="gossip"]')).toHaveAttribute('data-from', 'node4');
 });
 
-test('in Work, repeated requests open the list, and then no Kill button moves by itself @long', async ({ swarm }) => {
-  await swarm.page.addInitScript(() => localStorage.setItem('swarmscope.layout', 'work'));
+test('with the terminal raised, repeated requests open the list, and then no Kill button moves by itself @long', async ({
+  swarm,
+}) => {
   await openWithoutClients(swarm);
+  await swarm.raiseTerminal();
   const buttons = swarm.stage.getByRole('button', { name: /^Kill/ });
   await swarm.run('node3', 'for i in 1 2 3; do curl -s localhost; done');
   await expect(list(swarm)).toHaveAttribute('data-of', 'node3');
@@ -87,7 +89,7 @@ test('in Work, repeated requests open the list, and then no Kill button moves by
   const before = await boxes(buttons);
   await swarm.advance(90);
   expect(await boxes(buttons)).toEqual(before);
-  await list(swarm).getByRole('button', { name: 'Close' }).click();
+  await list(swarm).getByRole('button', { name: 'Close' }).press('Enter');
   await swarm.advance(1);
   await expect(list(swarm)).toHaveCount(0);
 });

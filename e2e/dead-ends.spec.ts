@@ -43,6 +43,7 @@ test('after one kill too many, the lesson says so and restores the cluster', asy
   const lesson = await openKillStep(swarm);
   await lesson.button('Power off node1').click();
   await powerOff(swarm, 'node2');
+  await swarm.advanceUntil('the story ends', ({ story }) => story?.phase.is === 'recap');
   await expect(lesson.region).toContainText('This step cannot continue like this');
   await expect(lesson.region).toContainText('no quorum, so it accepts no changes. node2 is powered off.');
   await expect(restoreButton(lesson)).toBeInViewport({ ratio: 1 });

@@ -90,7 +90,6 @@ for (const [width, height, tag] of [
     await expectUnmoved('the Browser');
     await swarm.hostButton.click();
     await terminal.enter('curl -s -o /dev/null node2');
-    await swarm.advance(1);
     await page.getByRole('button', { name: 'Follow this request' }).click();
     await expect(page.getByRole('main').getByRole('button', { name: 'Back to now' })).toBeVisible();
     await expectUnmoved('a followed request');

@@ -14,15 +14,15 @@ const CHALLENGE = block('step', 'kind: challenge') + block('goals', '- { say: Do
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-test('the terminal grows to the output, unless the step has named its rows', async ({ swarm, page }) => {
+test('the terminal rises for the output, unless the step has named its rows', async ({ swarm, page }) => {
   const [column, terminal] = [new LessonColumn(swarm), new TerminalPane(page, 'node1')];
   const picture = async () => (await page.locator('#stage').boundingBox())!.height;
   await column.openOwn(lesson(LIST, block('step', 'rows: 4') + block('do', 'node1: seq 9')));
   await terminal.waitForPrompt();
-  expect(await picture()).toBeGreaterThan(440);
+  const height = await picture();
   await column.region.locator('[data-move]').click();
   await terminal.expectText(/docker node ls\nID.*node5.*\$$/s);
-  expect(await picture()).toBeGreaterThan(390);
+  expect(await picture()).toBe(height);
   await column.next.press('Enter');
   await column.region.locator('[data-move]').press('Enter');
   await expect.poll(() => terminal.lines()).toEqual(['7', '8', '9', terminal.prompt]);

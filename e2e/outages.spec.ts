@@ -23,7 +23,7 @@ test('a tab in the background counts the problems, and the time bar leads to an 
     await expect.poll(() => page.title()).toBe('1 problem · Swarmscope');
     expect(await icon.getAttribute('href')).toMatch(/^data:image\/svg.*%3E1%3C/);
     await page.evaluate('show()');
-    await expect(page.getByRole('button', { name: '1 problem' })).toBeVisible();
+    await expect(swarm.stage).toContainText('Marked Down');
   });
 
   const marks = swarm.timeBar.getByRole('list', { name: 'Outages' }).getByRole('listitem');

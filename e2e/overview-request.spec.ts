@@ -29,7 +29,7 @@ async function stepUntil(swarm: SwarmPage, selector: string) {
   }
 }
 
-test('a followed vote takes the room of the lane and the Browser, and gives it back', async ({ swarm, page }) => {
+test('a followed vote hides the control plane and the Browser, and brings them back', async ({ swarm, page }) => {
   await send(swarm, 'voting-app', 'curl -d vote=a node2');
   await swarm.openBrowser();
   const browser = page.getByRole('region', { name: 'Browser window' });

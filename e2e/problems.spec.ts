@@ -26,17 +26,15 @@ async function createUnplaceable(swarm: SwarmPage, name: string): Promise<void> 
 }
 
 test('the count moves nothing, and its list gives symptom, age, cause, command and remedy', async ({ swarm }) => {
-  const { page, caption, stage } = swarm;
+  const { caption, stage } = swarm;
   await swarm.open();
   await expect(countOf(swarm)).toHaveCount(0);
-  const places = () =>
-    Promise.all([button(page.getByRole('main'), 'Kill the leader').boundingBox(), stage.boundingBox()]);
-  const before = await places();
+  const before = await stage.boundingBox();
   await createCrashLoop(swarm);
   await expect(countOf(swarm), 'the caption tells the only problem').toHaveCount(0);
   await createUnplaceable(swarm, 'cache');
   await expect(countOf(swarm)).toHaveAccessibleName('2 problems');
-  expect(await places()).toEqual(before);
+  expect(await stage.boundingBox()).toEqual(before);
 
   await countOf(swarm).click();
   await expect(caption).toContainText(/db\.1|cache\.1/);

@@ -16,8 +16,10 @@ test('Rush hour overloads web, and one Undo takes back the cost and the rate', a
   const place = await slider(page).boundingBox();
   await button(page, 'Rush hour').dblclick();
   await expect(clients(page)).toContainText('Assumed: 200 ms per request');
-  await swarm.terminal('node1').expectText('docker service update -d --label-add swarmscope.cpu=200ms web');
   await swarm.advance(20);
+  await swarm.raiseTerminal();
+  await swarm.terminal('node1').expectText('docker service update -d --label-add swarmscope.cpu=200ms web');
+  await button(page, 'More room for the picture').click();
   await expect(clients(page)).toContainText('Requests wait 3 s');
   await expect(clients(page).getByRole('img', { name: /^Waiting time/ })).toBeVisible();
   await expect(clients(page)).toContainText(/\d OK, 0 failed, \d+ waiting/);

@@ -1,9 +1,9 @@
-/** A destructive button that a click has brought under the pointer does not take the next click. */
+/** A destructive button that has moved under the pointer does not take the next click. */
 import { expect } from '@playwright/test';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
-// At this size, the inspector moves "Kill web.4" to where the middle of web.4 was.
-test.use({ viewport: { width: 1366, height: 650 } });
+const viewport = { width: 1366, height: 650 };
+test.use({ viewport });
 
 interface Selected {
   /** Clicks the same spot again, this many seconds after the first click by the events' timestamps. */
@@ -11,12 +11,17 @@ interface Selected {
   isRunning(): Promise<boolean>;
 }
 
+/** Clicks web.4 in a wider window, whose shrinking then moves "Kill web.4" under the pointer. */
 async function selectTask(swarm: SwarmPage): Promise<Selected> {
   const { page } = swarm;
   await swarm.open();
   const { id } = (await swarm.desiredTasks('web')).find(({ slot }) => slot === 4)!;
-  const box = (await swarm.selectButton('web.4, ').boundingBox())!;
+  const box = (await swarm.stage.getByRole('button', { name: 'Kill web.4' }).boundingBox())!;
   const spot = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  const nameAtSpot = () =>
+    page.evaluate(({ x, y }) => document.elementFromPoint(x, y)?.closest('button')?.ariaLabel, spot);
+  await page.setViewportSize({ ...viewport, width: 1500 });
+  await expect.poll(nameAtSpot).toMatch(/^web\.4, /);
   const input = await page.context().newCDPSession(page);
   const began = Date.now() / 1000;
   const clickAfter = async (seconds: number): Promise<void> => {
@@ -27,9 +32,8 @@ async function selectTask(swarm: SwarmPage): Promise<Selected> {
   await page.mouse.move(spot.x, spot.y);
   await clickAfter(0);
   await expect(swarm.selected).toHaveText('web.4');
-  await expect
-    .poll(() => page.evaluate(({ x, y }) => document.elementFromPoint(x, y)?.closest('button')?.ariaLabel, spot))
-    .toBe('Kill web.4');
+  await page.setViewportSize(viewport);
+  await expect.poll(nameAtSpot).toBe('Kill web.4');
   const isRunning = async (): Promise<boolean> => {
     await swarm.advance(3);
     return (await swarm.desiredTasks('web')).some((task) => task.id === id);

@@ -38,7 +38,7 @@ export interface DockHeights {
 export function dockHeights({ pageHeight, chosen, stepRows, textSize }: DockSituation): DockHeights {
   const room = pageHeight - barsHeight(pageHeight);
   const most = room - LEAST_PICTURE;
-  const ofWindow = Math.max(3, Math.min(8, Math.floor((pageHeight - 425) / 75)));
+  const ofWindow = Math.max(3, Math.min(8, Math.floor((pageHeight - 425) / 65)));
   const resting = Math.min(most, chosen ?? rows(Math.max(ofWindow, stepRows ?? 0), textSize));
   const listing = Math.max(rows(LISTING_ROWS, textSize), Math.round(pageHeight * 0.42));
   return { resting, raised: Math.max(resting, Math.min(listing, room - LEAST_UNCOVERED)), most };

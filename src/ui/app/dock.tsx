@@ -8,12 +8,20 @@ import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { Splitter } from '../components/splitter.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
-import { isDockRaised, lowerDock, raiseDock, setDockHeight, showTerminal, useDock } from '../state/dock.ts';
+import {
+  isDockFolded,
+  isDockRaised,
+  lowerDock,
+  raiseDock,
+  setDockHeight,
+  showTerminal,
+  useDock,
+} from '../state/dock.ts';
 import { type DockHeights, TABS_HEIGHT } from './dock-height.ts';
 
 export function Dock({ resting, raised, most }: DockHeights): JSX.Element {
   const isRaised = useDock(isDockRaised);
-  const isFolded = useDock((state) => state.isFolded);
+  const isFolded = useDock(isDockFolded);
   const height = isFolded ? TABS_HEIGHT : isRaised ? raised : resting;
   return (
     <div

@@ -67,6 +67,9 @@ export const useDock = Object.assign(<Value>(select: (state: DockState) => Value
 export const isDockRaised = ({ isRaised, tab, step, isFolded, isYielding }: DockState): boolean =>
   !isFolded && !isYielding && (isRaised || (tab !== 'terminal' && !hasRoomForTab(step)));
 
+export const isDockFolded = ({ tab, step, isFolded, isYielding }: DockState): boolean =>
+  isFolded || (isYielding && tab !== 'terminal' && !hasRoomForTab(step));
+
 /** The rows that a lesson's step gives the Browser, unless it names its own. */
 export const BROWSER_ROWS = 12;
 

@@ -22,6 +22,7 @@ import {
   ZONE_MARGIN,
 } from './spacing.ts';
 import { placeTray, type Tray } from './tray.ts';
+import { withinFrame } from './within-frame.ts';
 
 export interface Space {
   width: number;
@@ -99,7 +100,7 @@ export const REGISTRY = { arrow: 28, bar: 28 } as const;
 
 /** Returns null if the cluster is too large for cards. */
 export function layoutOverview(model: OverviewModel, space: Space): Layout | null {
-  if (model.following) return layoutFollowing(model, space);
+  if (model.following) return layoutInPlace(model, space) ?? layoutFollowing(model, space);
   const still = layoutRoomiest(model, space);
   if (!model.nodes.some(({ room }) => room) || lossOf(still, space) === 0) return still;
   // Reserved room is worth smaller type, but not the tasks' buttons or names, nor a node out of sight.
@@ -162,6 +163,16 @@ function layoutRoomiest(model: OverviewModel, space: Space): Layout | null {
     (mayScroll && tiles <= SCROLLS.tiles ? scrollingLeast() : null) ??
     attempt([cells], MOST_ROWS, LANE.squeezed)
   );
+}
+
+/** Keeps the nodes' boxes for a followed request, if they show all of it: every task with its name and its wires, and the ports. */
+function layoutInPlace(model: OverviewModel, space: Space): Layout | null {
+  const { resting, isExcerpt } = model.following ?? {};
+  const hasPorts = resting?.keepsPortRoom || resting?.nodes.some(({ ports }) => ports.length > 0);
+  const frame = resting && hasPorts && !isExcerpt ? layoutOverview(resting, space) : null;
+  if (!frame || frame.height > space.height || lossOf(frame, space) > 0) return null;
+  const plan = planRows(model, space, frame.density, frame.rows.length, frame.hasNameColumn);
+  return plan && withinFrame(place(model, space, plan, 0, 0), frame);
 }
 
 /** The networks get the lane's room, and every task has its name and its wires. If that does not fit, an excerpt is shown, which may scroll. */

@@ -86,6 +86,8 @@ interface Following {
   passed: string[];
   /** The others have been left out. */
   isExcerpt: boolean;
+  /** The model from which the request was followed. */
+  resting?: OverviewModel;
 }
 
 export interface OverviewModel {

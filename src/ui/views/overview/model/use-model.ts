@@ -23,8 +23,12 @@ export function useOverviewModel(): ModelState {
   const [model, setModel] = useState(currentModel);
   useEffect(() => {
     let shown = '';
+    let resting: ModelState = null;
     const update = (): void => {
-      const next = currentModel();
+      const current = currentModel();
+      // A link can open with its request followed already.
+      resting = useCluster.getState().snapshot?.followed ? (resting ?? restingModel()) : current;
+      const next = withResting(current, resting);
       const text = JSON.stringify(next);
       if (text !== shown) setModel(next);
       shown = text;
@@ -50,17 +54,22 @@ export function useOverviewModel(): ModelState {
   return model;
 }
 
+function withResting(model: ModelState, resting: ModelState): ModelState {
+  if (model === 'too large' || !model?.following || resting === 'too large' || !resting) return model;
+  return { ...model, following: { ...model.following, resting } };
+}
+
 function currentModel(): ModelState {
+  const { snapshot } = useCluster.getState();
+  if (!snapshot?.followed) return restingModel();
+  if (followsOnMap(snapshot)) return 'too large';
+  const looks = new Map([...knownLooks, ...serviceLooks(snapshot)]);
+  return followedModel(snapshot, snapshot.followed, looks, useDrawings.getState());
+}
+
+function restingModel(): ModelState {
   const { snapshot, events } = useCluster.getState();
   if (!snapshot) return null;
-  if (snapshot.followed && followsOnMap(snapshot)) return 'too large';
-  if (snapshot.followed)
-    return followedModel(
-      snapshot,
-      snapshot.followed,
-      new Map([...knownLooks, ...serviceLooks(snapshot)]),
-      useDrawings.getState(),
-    );
   const whole = withPreview(snapshot, usePreview.getState().preview);
   const shown = filterSnapshot(whole, useFilter.getState().text);
   if (shown.machines.length > LARGEST.nodes || shown.tasks.length > LARGEST.tasks) return 'too large';
