@@ -16,6 +16,10 @@ async function powerOff(swarm: SwarmPage, host: string): Promise<void> {
   await swarm.advance(1);
 }
 
+/** A lesson warns only once the story has ended. */
+const settle = (swarm: SwarmPage) =>
+  swarm.advanceUntil('the story ends', ({ story }) => !story || story.phase.is === 'recap');
+
 /** Opens "The leader dies" at the step that kills node1. `before` is done while the step before it is shown. */
 async function openKillStep(swarm: SwarmPage, before?: () => Promise<void>): Promise<LessonColumn> {
   const lesson = new LessonColumn(swarm);
@@ -43,7 +47,7 @@ test('after one kill too many, the lesson says so and restores the cluster', asy
   const lesson = await openKillStep(swarm);
   await lesson.button('Power off node1').click();
   await powerOff(swarm, 'node2');
-  await swarm.advanceUntil('the story ends', ({ story }) => story?.phase.is === 'recap');
+  await settle(swarm);
   await expect(lesson.region).toContainText('This step cannot continue like this');
   await expect(lesson.region).toContainText('no quorum, so it accepts no changes. node2 is powered off.');
   await expect(restoreButton(lesson)).toBeInViewport({ ratio: 1 });
@@ -67,6 +71,7 @@ test('Show me restores the cluster first if it has to @long', async ({ swarm }) 
 
 test('Restart helps when the damage is older than the step @long', async ({ swarm }) => {
   const lesson = await openKillStep(swarm, () => powerOff(swarm, 'node2'));
+  await settle(swarm);
   await expect(lesson.region).toContainText("Something may be in this step's way");
   await lesson.button('Restart the step').click();
   await expect(lesson.region).toContainText(RESTORED, RESTORING);
@@ -77,8 +82,10 @@ test('the notice goes when the learner repairs the damage, and harmless damage s
   const lesson = await openKillStep(swarm);
   await expect(lesson.region).not.toContainText('this text may not match');
   await powerOff(swarm, 'node5');
+  await settle(swarm);
   await expect(lesson.region).toContainText('this text may not match');
   await powerOff(swarm, 'node2');
+  await settle(swarm);
   await expect(restoreButton(lesson)).toBeVisible();
   await swarm.page.evaluate(() => window.swarmscope.fault('power-on', 'node2'));
   await lesson.advanceUntil(() => restoreButton(lesson).isHidden());
@@ -127,6 +134,7 @@ test('the notice appears before the question is answered, and in the collapsed b
   await expect(lesson.step).toHaveText('Kill the leader');
   await powerOff(swarm, 'node1');
   await powerOff(swarm, 'node2');
+  await settle(swarm);
   await expect(restoreButton(lesson)).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Collapse the panel' }).click();
   await page.getByRole('button', { name: /This step cannot continue like this/ }).click();

@@ -25,7 +25,7 @@ test('a listing raises the terminal, and a story, Escape or a click on the pictu
   await expectDock(swarm, 'low');
 
   await listTasks(swarm);
-  expect(await rows(swarm)).toBeGreaterThanOrEqual(13);
+  expect(await rows(swarm), 'it covers no more than it has to').toBe(9);
   expect(await swarm.stage.boundingBox()).toEqual(stage);
   await terminal.enter('docker service scale web=9');
   await swarm.advance(0.5);
@@ -197,7 +197,7 @@ test('when the focused control disappears, a harmless neighbour gets the focus @
   await swarm.advance(60);
   await swarm.page.evaluate(() => window.swarmscope.fault('power-on', 'node4'));
   await swarm.advance(0.5);
-  await button(swarm, 'Step by step').focus();
+  await button(swarm, 'Step by step').press('Shift');
   await swarm.advance(60);
   const focused = swarm.page.getByRole('main').locator(':focus');
   await expect(focused).toHaveCount(1);

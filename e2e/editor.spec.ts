@@ -305,7 +305,7 @@ for (const [ending, end] of Object.entries(endings)) {
   });
 }
 
-test('unsaved text outlasts a folded terminal and a new branch, and saved text leaves no notice @long', async ({
+test('unsaved text outlasts a lowered dock and a new branch, and saved text leaves no notice @long', async ({
   swarm,
 }) => {
   const { page } = swarm;
@@ -314,12 +314,12 @@ test('unsaved text outlasts a folded terminal and a new branch, and saved text l
   await swarm.advance(10);
   await edit(swarm, await swarm.openTerminal('node2'), 'nano draft');
   await page.keyboard.type('half a thought');
-  await page.getByRole('button', { name: 'Hide the terminal' }).click();
+  await page.getByRole('button', { name: 'More room for the picture' }).click();
   await page.keyboard.press('Alt+,');
   await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
   await page.getByRole('button', { name: 'Kill node5', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Back to now' })).toHaveCount(0);
-  await page.getByRole('button', { name: 'Show the terminal' }).click();
+  await page.getByRole('button', { name: 'Editor', exact: true }).click();
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByText('[ Wrote 1 line ]')).toBeVisible();
   expect((await swarm.run('node2', 'cat draft')).screen).toBe('half a thought');

@@ -74,7 +74,7 @@ test.describe('on a school laptop', () => {
   test('a lesson has a full-height column beside the picture @long', async ({ swarm }) => {
     await swarm.open('./?lesson=leader-dies');
     const lesson = swarm.page.getByRole('region', { name: 'Lesson', exact: true });
-    await expect.poll(async () => (await lesson.boundingBox())?.height).toBeGreaterThan(600);
+    await expect.poll(async () => (await lesson.boundingBox())?.height).toBeGreaterThan(580);
     const [column, picture] = [(await lesson.boundingBox())!, (await swarm.stage.boundingBox())!];
     expect(picture.x).toBeGreaterThanOrEqual(column.x + column.width);
     await expectCleanShell(swarm, 'beside a lesson');

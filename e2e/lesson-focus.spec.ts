@@ -59,7 +59,7 @@ test('the caption stays away from an explanation, and tells only news in a chall
   await swarm.run('node1', 'docker service scale -d web=7');
   await expect(swarm.caption).toContainText('web');
   await column.button('Leave the lesson').click();
-  await expect(page.getByRole('button', { name: 'Kill the leader' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Faults' })).toBeVisible();
 });
 
 test('a mistyped image brings back the caption, and a restart drops what was typed behind it @long', async ({

@@ -5,7 +5,7 @@ import { type CSSProperties, type MouseEvent, Suspense } from 'react';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { card } from '../components/surfaces.ts';
 import { useHasLesson, useHasSheet } from '../state/activity/activity.ts';
-import { SCROLLING } from '../state/breakpoints.ts';
+import { LOW, SCROLLING } from '../state/breakpoints.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { isDockRaised, lowerTerminal, useDock } from '../state/dock.ts';
@@ -17,7 +17,7 @@ import { useSidePanel } from '../state/side-panel.ts';
 import { useTerminalTextSize } from '../state/terminal-text-size.ts';
 import { ColumnLoading } from './column-loading.tsx';
 import { Dock } from './dock.tsx';
-import { dockHeights, LEAST_PICTURE, SCROLLING_PAGE } from './dock-height.ts';
+import { dockHeights, LEAST_PICTURE, SCROLLING_PAGE, TABS_HEIGHT } from './dock-height.ts';
 import { FloatingPanel } from './floating-panel.tsx';
 import { ComparePanel, LessonPanel, SheetPanel } from './lazy-parts.ts';
 import { TopBar } from './top-bar/top-bar.tsx';
@@ -29,10 +29,13 @@ const heights = { '--page': `${SCROLLING_PAGE}px`, '--least-picture': `${LEAST_P
 export function Desktop() {
   const windowHeight = useWindowHeight();
   const pageHeight = useMedia(SCROLLING) ? SCROLLING_PAGE : windowHeight;
-  const chosen = useDock((state) => state.height);
+  // A low window cannot spare the rows of a terminal that a lesson's step has folded.
+  const isLow = useMedia(LOW);
+  const chosen = useDock((state) => (isLow && state.isFolded ? TABS_HEIGHT : state.height));
+  const outputRows = useDock((state) => (state.tab === 'terminal' ? state.outputRows : null));
   const stepRows = useDock((state) => state.step?.rows ?? null);
   const textSize = useTerminalTextSize((state) => state.docked);
-  const dock = dockHeights({ pageHeight, chosen, stepRows, textSize });
+  const dock = dockHeights({ pageHeight, chosen, stepRows, outputRows, textSize });
   const covered = useDock(isDockRaised) ? dock.raised - dock.resting : 0;
   const hasLesson = useHasLesson();
   const isTesting = useFailureTest((state) => state.isOpen);
@@ -52,7 +55,7 @@ export function Desktop() {
           <div className="relative flex min-h-0 flex-1" style={{ '--covered': `${covered}px` } as CSSProperties}>
             <main
               className="flex min-h-0 min-w-0 flex-1"
-              data-beside-lesson={hasLesson || undefined}
+              data-beside-lesson={(hasLesson && !isLow) || undefined}
               onClickCapture={lowerForPicture}
             >
               <ErrorBoundary>

@@ -23,6 +23,8 @@ export interface DockSituation {
   /** The height chosen with the divider. */
   chosen: number | null;
   stepRows: number | null;
+  /** The rows of the output for which the dock rises. Null if it rises as far as it can. */
+  outputRows: number | null;
   /** The factor of the terminal's text size. */
   textSize: number;
 }
@@ -35,17 +37,18 @@ export interface DockHeights {
 }
 
 /** The heights are those of the tabs with their content, in pixels. */
-export function dockHeights({ pageHeight, chosen, stepRows, textSize }: DockSituation): DockHeights {
+export function dockHeights({ pageHeight, chosen, stepRows, outputRows, textSize }: DockSituation): DockHeights {
   const room = pageHeight - barsHeight(pageHeight);
   const most = room - LEAST_PICTURE;
   const ofWindow = Math.max(3, Math.min(8, Math.floor((pageHeight - 425) / 65)));
   const resting = Math.min(most, chosen ?? rows(Math.max(ofWindow, stepRows ?? 0), textSize));
   const listing = Math.max(rows(LISTING_ROWS, textSize), Math.round(pageHeight * 0.42));
-  return { resting, raised: Math.max(resting, Math.min(listing, room - LEAST_UNCOVERED)), most };
+  const needed = rows(outputRows ?? Number.POSITIVE_INFINITY, textSize);
+  return { resting, raised: Math.max(resting, Math.min(needed, listing, room - LEAST_UNCOVERED)), most };
 }
 
 /** Returns the most that a phone's terminal needs. Its tabs are taller, and outside a lesson they have a row of suggestions. */
 export function phoneDockHeight({ tab, step, outputRows }: DockState): number | undefined {
-  if (tab !== 'terminal') return undefined;
+  if (tab !== 'terminal' || outputRows === Number.POSITIVE_INFINITY) return undefined;
   return rows(Math.max(outputRows ?? 0, step?.rows ?? (step ? 5 : 4)) + (step ? 3 : 5));
 }

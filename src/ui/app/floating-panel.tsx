@@ -14,7 +14,9 @@ import { SidePanel } from './lazy-parts.ts';
 type Side = 'left' | 'right';
 
 /** The distance from the edge of the stage, in pixels. */
-const MARGIN = 12;
+const MARGIN = 8;
+/** At this width, the panel covers the Overview's sidebar and no node. */
+const LEAST_WIDTH = 292;
 
 interface Props {
   /** The height of the stage that the dock covers. */
@@ -26,14 +28,15 @@ interface Props {
 export function FloatingPanel({ covered, isColumn }: Props): JSX.Element {
   const selection = useCluster((state) => state.selection);
   const view = useCluster((state) => state.view);
-  const width = useSidePanel((state) => state.inspectorWidth) ?? (innerWidth >= 1800 ? 440 : 360);
+  const width =
+    useSidePanel((state) => state.inspectorWidth) ?? (innerWidth >= 1800 ? 440 : isColumn ? 360 : LEAST_WIDTH);
   const isListOpen = useIsListOpen();
   const panel = useRef<HTMLElement>(null);
   const [freeSide, setFreeSide] = useState<Side>('right');
   // biome-ignore lint/correctness/useExhaustiveDependencies: another view has the object in another place.
   useLayoutEffect(() => {
     const shownWidth = panel.current?.offsetWidth ?? 0;
-    setFreeSide((before) => sideAwayFrom(selection, shownWidth, before));
+    setFreeSide(sideAwayFrom(selection, shownWidth));
   }, [selection, view]);
   // The problem list opens below its button, on the right.
   const side = isColumn ? 'right' : isListOpen ? 'left' : freeSide;
@@ -50,7 +53,7 @@ export function FloatingPanel({ covered, isColumn }: Props): JSX.Element {
         orientation="vertical"
         isReversed={side === 'left'}
         value={width}
-        min={300}
+        min={LEAST_WIDTH}
         max={720}
         onChange={(inspectorWidth) => useSidePanel.setState({ inspectorWidth })}
         className={side === 'left' ? '-right-1' : 'left-0'}
@@ -66,18 +69,17 @@ export function FloatingPanel({ covered, isColumn }: Props): JSX.Element {
   );
 }
 
-/** The panel keeps its side for as long as it does not cover the object. */
-function sideAwayFrom(ref: ObjectRef | null, width: number, before: Side): Side {
+/** Chooses the side that covers less of the object, and then the one that covers less of the nodes. */
+function sideAwayFrom(ref: ObjectRef | null, width: number): Side {
   const stage = document.getElementById('stage');
-  const selector = `[data-ref="${CSS.escape(ref ?? '')}"]:not([role=treeitem])`;
-  // A task also has a slot in the list of services, which comes first.
-  const subject = [...(stage?.querySelectorAll(selector) ?? [])].at(-1)?.getBoundingClientRect();
-  if (!stage || !subject) return before;
+  if (!stage) return 'right';
   const { left, right } = stage.getBoundingClientRect();
-  const overlap = {
-    left: Math.max(0, left + MARGIN + width - subject.left),
-    right: Math.max(0, subject.right - (right - MARGIN - width)),
-  };
-  const other = before === 'left' ? 'right' : 'left';
-  return overlap[other] < overlap[before] ? other : before;
+  const within = (elements: readonly Element[], from: number): number =>
+    elements
+      .map((element) => element.getBoundingClientRect())
+      .reduce((sum, box) => sum + Math.max(0, Math.min(box.right, from + width) - Math.max(box.left, from)), 0);
+  const leftCost = (elements: readonly Element[]): number =>
+    within(elements, left + MARGIN) - within(elements, right - MARGIN - width);
+  const subject = [...stage.querySelectorAll(`[data-ref="${CSS.escape(ref ?? '')}"]:not([role=treeitem])`)];
+  return (leftCost(subject) || leftCost([...stage.querySelectorAll('[data-node]')])) < 0 ? 'left' : 'right';
 }

@@ -5,8 +5,8 @@ import { useMedia } from './hooks.ts';
 export const PHONE = '(width < 640px) or ((width <= 720px) and (height >= 520px) and (pointer: coarse))';
 /** The classes `scrolling:`. The window is too short for any layout, so the page is taller than it. */
 export const SCROLLING = '(height < 420px) or ((width < 640px) and (height < 480px))';
-/** The classes `narrow:`. Beside a lesson, the caption and the time bar take two rows each. */
-export const NARROW = '(width < 820px)';
+/** The classes `low:`. */
+export const LOW = '(height < 520px)';
 /** The top bar has no room for all its labels. */
 export const TIGHT = '(width < 1100px)';
 /** The classes `lg:`. Two tabs of the area below the picture can stand side by side. */

@@ -23,7 +23,7 @@ export interface DockState {
   /** Null outside a lesson. */
   step: StepDock | null;
   isRaised: boolean;
-  /** The rows that the latest command has taken with its output. */
+  /** The most rows that a command has taken with its output since the dock was lowered. Infinite if the user has raised it. */
   outputRows: number | null;
   /** Counts the times that the dock was lowered. Output from before then does not raise it again. */
   lowerings: number;
@@ -84,7 +84,7 @@ export function setDockHeight(height: number | null): void {
 }
 
 export function raiseDock(): void {
-  set({ isRaised: true, outputRows: null, isFolded: false, isYielding: false });
+  set({ isRaised: true, outputRows: Number.POSITIVE_INFINITY, isFolded: false, isYielding: false });
 }
 
 /** The Editor and the Browser stay open, because the user may be working in them while the cluster changes. */

@@ -42,6 +42,8 @@ interface ScrubberProps {
 export function Scrubber({ phone = false, hasUndo = false, children }: ScrubberProps): JSX.Element {
   const hasVirtualTime = useCapability('virtualTime');
   const showsPast = useCluster(isPast);
+  // A phone's clock says that the engine is loading, and needs the speed's room for that.
+  const isLoading = useCluster(({ isRecorded }) => isRecorded && phone);
   const [bar, { width }] = useElementSize<HTMLDivElement>('border');
   const lacks = (least: number): boolean => phone || (width > 0 && width < least);
   const [isTight, foldsSteps] = [lacks(LEAST_WIDTH.words), lacks(LEAST_WIDTH.steps)];
@@ -58,7 +60,11 @@ export function Scrubber({ phone = false, hasUndo = false, children }: ScrubberP
             mostDecimals={isTight ? 0 : 3}
             className={isTight ? 'ml-2 text-small!' : 'mr-0.5 ml-1 text-body!'}
           />
-          {hasVirtualTime ? <SpeedMenu isTight={isTight} hasSteps={foldsSteps} /> : <LiveNote showsPast={showsPast} />}
+          {hasVirtualTime ? (
+            !isLoading && <SpeedMenu isTight={isTight} hasSteps={foldsSteps} />
+          ) : (
+            <LiveNote showsPast={showsPast} />
+          )}
           <Breakpoints />
         </div>
         <Track className={`min-w-10 flex-1 ${isTight ? 'mr-2.5 ml-1' : 'mr-3 ml-1'}`} />

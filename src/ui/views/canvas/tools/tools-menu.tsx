@@ -19,7 +19,7 @@ const countOf = (checks: readonly CheckView[] = [], state: CheckView['state']): 
   checks.filter((check) => check.state === state).length;
 
 export default function ToolsMenu(): JSX.Element | null {
-  const isOverview = useCluster(({ view }) => view === 'cluster');
+  const isOverview = useCluster(({ view, snapshot }) => view === 'cluster' && !snapshot?.followed);
   const button = useRef<HTMLButtonElement>(null);
   const [showsInvariants, setShowsInvariants] = useState(false);
   const broken = useCluster(({ snapshot }) => countOf(snapshot?.checks, 'broken'));
@@ -33,7 +33,7 @@ export default function ToolsMenu(): JSX.Element | null {
   useEffect(() => {
     if (bugs > 0) setShowsInvariants(true);
   }, [bugs]);
-  // The other views have controls of their own in that corner.
+  // The other views have controls of their own in that corner, and a followed request may have a node there.
   if (!isOverview && broken === 0) return null;
   return (
     <>
@@ -42,9 +42,10 @@ export default function ToolsMenu(): JSX.Element | null {
         variant={broken > 0 ? 'danger' : 'quiet'}
         icon={broken > 0 ? ShieldAlert : SlidersHorizontal}
         aria-label={t`Tools`}
+        size="small"
         data-control="tools"
         placement="bottom end"
-        className="absolute top-0 right-4 z-10 phone:-top-12 phone:right-auto phone:left-2"
+        className="absolute top-0 right-3.5 z-10 phone:-top-12 phone:right-auto phone:left-2"
         sections={() => [
           ...toolSections(),
           drawingSection(),

@@ -2,7 +2,7 @@
 import type { GoalFlag } from '../../../../course/goals/goal-flags.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import { type Obstacle, placeLabels } from '../../canvas/labels/place-labels.ts';
-import type { Layout } from '../layout/layout.ts';
+import { type Layout, toolsCorner } from '../layout/layout.ts';
 import { portBox } from '../layout/ports.ts';
 import { LABEL_KINDS, type StandingLabels } from './label.ts';
 import { laneLabels } from './lane-labels.ts';
@@ -29,8 +29,9 @@ export function standingLabels(layout: Layout, measure: Measure, flags: readonly
   return { all, occupied: [...objects, ...column, ...all.filter(({ kind }) => kind !== 'cross')], bounds };
 }
 
-function objectsOf({ cards, tray, openLeader, rows, left, right }: Layout): Obstacle[] {
+function objectsOf({ cards, tray, openLeader, rows, left, right, width }: Layout): Obstacle[] {
   return [
+    toolsCorner(width),
     ...[...cards.values()].flatMap((card) => [
       { ...card.box, h: card.filledTo - card.box.y, of: card.node.name },
       ...card.ports.map(portBox),

@@ -297,6 +297,9 @@ function place(model: OverviewModel, space: Space, plan: RowPlan, lane: number, 
   return { model, density, width, height, pitch, left, right, rows, cards, tray, openLeader, hasNameColumn, clients };
 }
 
+/** The Tools button lies over this corner of the picture. */
+export const toolsCorner = (width: number): Box => ({ x: width - 40, y: 0, w: 40, h: 26 });
+
 /** The leader creates the tasks, so they stand above it or beside the Raft arcs. Those that must wait go to the corner. */
 function trayAbove(
   leader: Card | undefined,
@@ -304,7 +307,7 @@ function trayAbove(
   left: number,
   space: Space,
 ): Tray | null {
-  const room = { x: left, y: 0, w: space.width - RIGHT_MARGIN - left, h: TRAY_HEIGHT - 1 };
+  const room = { x: left, y: 0, w: toolsCorner(space.width).x - left, h: TRAY_HEIGHT - 1 };
   if (!leader || (islands.length === 0 && pending.some(({ unplaceable }) => unplaceable)))
     return placeTray(pending, room, space.measure);
   const y = Math.max(leader.row.laneTop, leader.row.sessionLine - TRAY_HEIGHT - 6);

@@ -9,6 +9,7 @@ import { perform } from '../../../actions/effects.ts';
 import { useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { card } from '../../../components/surfaces.ts';
+import { useHasLesson } from '../../../state/activity/activity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { useFilter, useFiltered } from '../../../state/filter.ts';
@@ -54,9 +55,10 @@ export function ServicesCard({ details, hasAddMenu, hasBelief, hasHeader = true 
   );
 }
 
-/** The card under a stacked picture. The page scrolls there, so only the number of services limits their details. */
+/** The card under a stacked picture. The page scrolls there, but beside a lesson it has the room of one row. */
 export const ServicesBelow = memo(function ServicesBelow({ hasHeader }: { hasHeader: boolean }): JSX.Element {
-  const isFew = useCluster(({ snapshot }) => (snapshot?.services.length ?? 0) <= FEW_SERVICES);
+  const hasLesson = useHasLesson();
+  const isFew = useCluster(({ snapshot }) => (snapshot?.services.length ?? 0) <= FEW_SERVICES) && !hasLesson;
   const isWatched = !useCanFault();
   const asksForSlots = useDrawings(({ slot }) => slot !== undefined);
   const details: RowDetails = {
@@ -64,7 +66,7 @@ export const ServicesBelow = memo(function ServicesBelow({ hasHeader }: { hasHea
     hasImage: isFew || isWatched,
     isTight: false,
   };
-  return <ServicesCard details={details} hasAddMenu={false} hasBelief hasHeader={hasHeader} />;
+  return <ServicesCard details={details} hasAddMenu={false} hasBelief={!hasLesson} hasHeader={hasHeader} />;
 });
 
 /** The services side by side, for the bar under a talk's picture. */

@@ -12,7 +12,7 @@ const usual: SidebarContent = {
 const voting = { services: 5, headings: 1, clients: 'visiting' } as const;
 
 it.each([
-  ['one service has its details', 390, {}, { slots: 'thin', hasImage: true, hasControls: true }],
+  ['one service has its details', 390, {}, { slots: 'numbered', hasImage: true, hasControls: true }],
   ['five have only their rows', 390, voting, { slots: 'none', hasImage: false, hasVisitors: true, hasControls: true }],
   ['five have details in a tall window', 600, voting, { slots: 'thin', hasImage: true }],
   ['a step numbers the slots', 240, { asksForSlots: true }, { slots: 'numbered' }],

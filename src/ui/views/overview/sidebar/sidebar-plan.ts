@@ -70,6 +70,8 @@ export function planSidebar(height: number, content: SidebarContent): SidebarPla
   const hasControls = canControl && take(HEIGHT.controls);
   const hasSpare = take(HEIGHT.spare);
   const hasImage = isFew ? hasEarlyDetails : takeDetails();
-  const slots = isNumbered ? 'numbered' : hasAskedSlots || hasImage ? 'thin' : 'none';
+  // The numbers tell which replica is missing.
+  const hasNumbers = isNumbered || (isFew && hasImage && take(services * (HEIGHT.numbered - HEIGHT.thin)));
+  const slots = hasNumbers ? 'numbered' : hasAskedSlots || hasImage ? 'thin' : 'none';
   return { slots, hasImage, isTight: room < 0 && !hasImage, hasVisitors, hasControls, hasSpare };
 }
