@@ -1,7 +1,7 @@
 /** The layout for a wide window. The stage keeps its size: the dock and the panels open over it. */
 
 import { t } from '@lingui/core/macro';
-import { type CSSProperties, type MouseEvent, Suspense } from 'react';
+import { type CSSProperties, type PointerEvent, Suspense } from 'react';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { card } from '../components/surfaces.ts';
 import { useHasLesson, useHasSheet } from '../state/activity/activity.ts';
@@ -56,7 +56,7 @@ export function Desktop() {
             <main
               className="flex min-h-0 min-w-0 flex-1"
               data-beside-lesson={(hasLesson && !isLow) || undefined}
-              onClickCapture={lowerForPicture}
+              onPointerUpCapture={lowerForPicture}
             >
               <ErrorBoundary>
                 <ViewOrComparison />
@@ -71,8 +71,8 @@ export function Desktop() {
   );
 }
 
-/** A click on the picture lowers the terminal. One in a menu or a list over it does not. */
-function lowerForPicture({ target }: MouseEvent): void {
+/** A click or a gesture on the picture lowers the terminal. One in a menu or a list over it does not. */
+function lowerForPicture({ target }: PointerEvent): void {
   if (useDock.getState().isRaised && target instanceof Element && target.closest('#stage')) lowerTerminal();
 }
 

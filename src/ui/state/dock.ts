@@ -113,6 +113,7 @@ export function lowerForStory(): void {
 /** Takes the tabs and a phone's panel out of a followed request's way. Returns a function that brings them back. */
 export function yieldToRequest(): () => void {
   const { sheetUp } = get();
+  lowerTerminal();
   set({ isYielding: true, sheetUp: false });
   revealPicture();
   return () => set((state) => ({ isYielding: false, sheetUp: state.sheetUp || sheetUp }));
