@@ -17,14 +17,14 @@ async function send(swarm: SwarmPage, scenario: string, command: string) {
 async function followPaused(swarm: SwarmPage) {
   await press(swarm, 'Follow this request');
   await expect(packet(swarm)).toBeVisible();
-  await press(swarm, 'Step back');
+  await swarm.page.keyboard.press('PageUp');
   await swarm.painted();
 }
 
 async function stepUntil(swarm: SwarmPage, selector: string) {
   while ((await swarm.stage.locator(selector).count()) === 0) {
     await expect(packet(swarm)).toBeInViewport({ ratio: 0.99 });
-    await press(swarm, 'Step forward');
+    await swarm.page.keyboard.press('PageDown');
     await swarm.painted();
   }
 }
