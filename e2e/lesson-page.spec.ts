@@ -78,7 +78,6 @@ test('the caption and the Raft view fit between a lesson and the inspector @long
   const newest = page.getByRole('region', { name: 'Message sequence chart' }).getByRole('listitem').last();
   await expect.soft(newest).toBeInViewport({ ratio: 0.9 });
 
-  await page.getByRole('button', { name: 'Show the terminal' }).click();
   await swarm.enlargeTerminal();
   for (const manager of await managers.all()) await expect.soft(manager).toBeInViewport({ ratio: 0.99 });
   await expect(swarm.caption).toContainText('accepts no changes');

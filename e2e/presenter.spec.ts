@@ -98,7 +98,7 @@ test('scenes open with the log or the clients that their notes describe @long', 
   await expect(page.getByRole('tab', { name: 'Messages', selected: true })).toBeVisible();
   await page.keyboard.press('Shift+Digit6');
   await presenter.toggleControls();
-  await expect(page.getByText('2 req/s', { exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Request rate: 2 req/s' })).toBeVisible();
 });
 
 test('one press plays a whole step, and the answer appears only at its end @long', async ({ swarm }) => {

@@ -74,15 +74,15 @@ test('a note has a quiet label, and the keyboard opens and closes the list @long
   await swarm.open();
   await swarm.run('node1', 'docker node update --availability drain node5');
   await swarm.advance(30);
+  await swarm.more('Problem list');
   await expect(countOf(swarm)).toHaveAccessibleName('1 note');
-  await countOf(swarm).press('Enter');
   await expect(listOf(swarm)).toBeFocused();
   await expect(listOf(swarm).getByRole('list', { name: 'Notes' })).toContainText('node5 is drained.');
   await button(listOf(swarm), 'Why?').press('Enter');
   await expect(swarm.selected).toHaveText(/^node5/);
   await page.keyboard.press('Escape');
   await expect(listOf(swarm)).toBeHidden();
-  await expect(countOf(swarm)).toBeFocused();
+  await expect(page.getByRole('main').getByRole('button', { name: 'Why?' })).toBeFocused();
   await expect(entryOf(swarm.inspector, 'node5 is drained.')).toBeVisible();
 });
 
@@ -90,7 +90,7 @@ test('a command for any manager does not run on one that is cut off @long', asyn
   await swarm.open();
   await swarm.page.evaluate(() => window.swarmscope.fault('partition', 'node1'));
   await swarm.advance(60);
-  await countOf(swarm).click();
+  await swarm.more('Problem list');
   await button(entryOf(listOf(swarm), 'node1 is marked Down.'), 'docker node ls').click();
   await swarm.terminal('node2').expectText('Unreachable');
 });
@@ -100,7 +100,7 @@ test('Why on a service starts from its finding, and leads to the finding that ca
   await swarm.open();
   await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
   await swarm.advance(5);
-  await countOf(swarm).click();
+  await swarm.more('Problem list');
   await button(entryOf(listOf(swarm), 'web has 5 of 6 tasks running.'), 'Why?').click();
   await expect(inspector.getByRole('tabpanel')).toHaveText(/^web has 5 of 6 tasks running\./);
   await expect(inspector.getByRole('list', { name: 'Chain of causes' })).toContainText('You powered off node4');
@@ -167,7 +167,7 @@ test('a test hides the remedies, in the list and in Why @long', async ({ swarm }
   await expect(column.goals).toBeVisible();
   await column.advanceUntil(async () => (await column.region.locator('[data-busy]').count()) === 0);
   await createUnplaceable(swarm, 'cache');
-  await countOf(swarm).click();
+  await swarm.more('Problem list');
   await button(entryOf(listOf(swarm), /^cache\.1 stays Pending/), 'Why?').click();
   await expect(entryOf(inspector, /^cache\.1 stays Pending/)).toBeVisible();
   await expect(inspector).toContainText('No node is eligible');
@@ -180,7 +180,7 @@ for (const size of [{ width: 1366, height: 650 }, phoneSize])
     await page.setViewportSize(size);
     await swarm.open();
     await createUnplaceable(swarm, LONG_NAME);
-    await countOf(swarm).click();
+    await swarm.more('Problem list');
     await expect(entryOf(listOf(swarm), LONG_NAME)).toBeVisible();
     await expectCleanLayout(listOf(swarm), 'the problem list', { mayScroll: true });
     const { violations } = await new AxeBuilder({ page }).include('main').analyze();

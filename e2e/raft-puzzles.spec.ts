@@ -29,7 +29,7 @@ test('the first three puzzles are solved by mouse, while time stands still @long
   await expect(region).toContainText('Moves: 0 Best known: 3');
   const { now } = await swarm.snapshot();
   await press(swarm, 'Time out node3', ...link(3, 2));
-  await expect(region).toContainText('until you deliver the reply');
+  await expect(region).toContainText('Moves: 2');
   expect((await new AxeBuilder({ page: swarm.page }).include('[data-lesson]').analyze()).violations).toEqual([]);
   await press(swarm, ...link(2, 3));
   await expect(region).toContainText('Solved in 3 moves');

@@ -54,6 +54,7 @@ test('an election lists its votes, and an update its slots @long', async ({ swar
   await swarm.advance(40);
   await swarm.run(leader, 'docker service update -d --image nginx:1.27 --update-parallelism 2 web');
   await swarm.advance(60);
+  await page.keyboard.press('Escape');
   await swarm.clickOn(`service:${(await swarm.snapshot()).services[0].id}`);
   const update = inspector.getByRole('region', { name: 'Last rolling update' });
   await expect(update.getByRole('row')).toHaveCount(7);

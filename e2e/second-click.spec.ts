@@ -20,8 +20,13 @@ async function selectTask(swarm: SwarmPage): Promise<Selected> {
   const spot = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   const nameAtSpot = () =>
     page.evaluate(({ x, y }) => document.elementFromPoint(x, y)?.closest('button')?.ariaLabel, spot);
-  await page.setViewportSize({ ...viewport, width: 1500 });
-  await expect.poll(nameAtSpot).toMatch(/^web\.4, /);
+  let { width } = viewport;
+  await expect(async () => {
+    width += 30;
+    await page.setViewportSize({ ...viewport, width });
+    await swarm.painted();
+    expect(await nameAtSpot()).toMatch(/^web\.4, /);
+  }).toPass({ intervals: [0], timeout: 20_000 });
   const input = await page.context().newCDPSession(page);
   const began = Date.now() / 1000;
   const clickAfter = async (seconds: number): Promise<void> => {

@@ -110,7 +110,8 @@ test('a picture has its caption, no controls, and one layout in any window @long
   await expect.poll(() => buttonSizes(viewer)).toEqual(await buttonSizes(swarm.page));
   await expect(captionLead(viewer)).toBeVisible();
   await expect(viewer.locator('[data-fact]', { hasText: 'nginx:' })).toBeVisible();
-  const controls = (page: Page): Locator => page.locator('input, button[data-control]').filter({ visible: true });
+  const controls = (page: Page): Locator =>
+    page.locator('input, button[data-control]:not([data-fact])').filter({ visible: true });
   await expect(controls(swarm.page)).not.toHaveCount(0);
   await expect(controls(viewer)).toHaveCount(0);
 });

@@ -63,16 +63,20 @@ test('the caption options offer three levels and the rule with its source @long'
   await expect(caption).not.toContainText('7 replicas');
 });
 
-test('at every size the caption keeps its height, its whole text and the kill button @long', async ({ swarm }) => {
+test('at every size the caption keeps its height, its whole text and at most three controls @long', async ({
+  swarm,
+}) => {
   const { page, caption } = swarm;
   await swarm.open();
-  const captionBox = caption.locator('../..');
+  const captionBox = page.locator('[data-caption]');
   const heights = new Map();
   const check = async (situation) => {
     for (const size of [laptopSizes[0], laptopSizes[1], phoneSize]) {
       await page.setViewportSize(size);
       await swarm.painted();
-      await expect(button(page, 'Kill the leader')).toBeInViewport({ ratio: 1 });
+      const controls = await page.locator('[data-caption]').getByRole('button').all();
+      expect([2, 3], situation).toContain(controls.length);
+      for (const control of controls) await expect(control).toBeInViewport({ ratio: 1 });
       await expect.poll(() => caption.evaluate((box) => box.scrollHeight - box.clientHeight), situation).toBe(0);
       await expectCleanLayout(caption, `${situation} at ${size.width}`);
       const { height } = await captionBox.boundingBox();
@@ -94,7 +98,7 @@ test('at every size the caption keeps its height, its whole text and the kill bu
   await swarm.advance(5);
   await expect(caption).toContainText(/db\.1 stays Pending, .* Reserved per task: 8 CPUs\./);
   await check('with a long error');
-  expect(heights.get(1366)).toBe(56);
+  expect(heights.get(1366)).toBe(60);
 });
 
 test("a phone shows all of the caption's buttons @long", async ({ swarm, page }) => {

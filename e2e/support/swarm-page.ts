@@ -153,11 +153,19 @@ export class SwarmPage extends CanvasPage {
   async nextUntilDrawn(drawing: Locator): Promise<void> {
     for (let step = 0; step < 30 && (await drawing.count()) === 0; step++) {
       const before = await this.page.evaluate(() => window.swarmscope.time.now());
-      await this.page.getByRole('button', { name: 'Step forward' }).click();
+      await this.stepForward();
       await this.page.waitForFunction((then) => window.swarmscope.time.now() > then, before);
       await this.painted();
     }
     await expect(drawing.first()).toBeAttached();
+  }
+
+  /** A narrow time bar has this in its speed menu. */
+  async stepForward(): Promise<void> {
+    const button = this.page.getByRole('button', { name: 'Step forward' });
+    if (await button.isVisible()) return button.click();
+    await this.speedButton.click();
+    await this.page.getByRole('menuitem', { name: 'Step forward' }).click();
   }
 
   painted(): Promise<void> {
@@ -232,6 +240,8 @@ export class SwarmPage extends CanvasPage {
   /** Takes rows from the stage by moving the divider up. */
   async enlargeTerminal(presses = 10): Promise<void> {
     const divider = this.page.getByRole('separator', { name: 'Height of the terminal' });
+    if ((await this.dock.getAttribute('data-dock')) === 'folded')
+      await this.dock.getByRole('button', { name: 'Show the terminal' }).click();
     for (let press = 0; press < presses; press++) await divider.press('ArrowUp');
   }
 

@@ -44,6 +44,7 @@ export function ViewOrComparison() {
 interface ViewAreaProps {
   /** The view fills a wall display, which has no controls. */
   isWall?: boolean;
+  /** The page has its top bar, and the Overview its Tools. */
   hasTools?: boolean;
 }
 
@@ -91,7 +92,10 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
     view === 'cluster' ? 'sessions' : view === 'raft' ? 'raft' : view === 'orchestration' ? 'decisions' : 'none',
   );
   useEffect(() => send({ type: 'time', shownMessages }), [shownMessages]);
-  const count = (isWanted: boolean): ReactNode => <ProblemCount hasControls={!isWall} isWanted={isWanted} />;
+  // Without the top bar's More menu, the count is the only way to the list.
+  const count = (isWanted: boolean): ReactNode => (
+    <ProblemCount hasControls={!isWall} isWanted={isWanted || !hasTools} />
+  );
   return (
     <div data-view-area className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
       <ErrorBoundary>

@@ -98,11 +98,11 @@ export function lowerDock(): void {
   if (isDockRaised(get())) set({ tab: 'terminal' });
 }
 
-/** Raises the terminal if a command with its output needs more rows than it has. */
+/** Raises the terminal if a command's output and the next prompt need more rows than it has. `needed` counts the command too. */
 export function noteOutputRows(needed: number, available: number): void {
   const { step, isRaised, outputRows } = get();
   if (step?.holdsRows || needed <= (outputRows ?? 0)) return;
-  set({ outputRows: needed, isRaised: isRaised || needed > available });
+  set({ outputRows: needed, isRaised: isRaised || needed - 1 > available });
 }
 
 export function lowerForStory(): void {

@@ -12,7 +12,7 @@ import { floatingCard } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { findingsNow } from '../../state/findings.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { COUNT_ID, closeList, LIST_ID } from './list-state.ts';
+import { closeList, LIST_ID } from './list-state.ts';
 import { groupFindings, type ProblemGroup, SEVERITIES } from './problem-groups.ts';
 
 const REFRESH_MS = 200;
@@ -27,8 +27,9 @@ export default function ProblemList(): JSX.Element {
   const groups = useMemo(() => groupFindings(findings), [findings]);
   const list = useRef<HTMLElement>(null);
   useEffect(() => {
-    // The caption's other buttons lie between the count and the list.
-    if (document.activeElement?.id === COUNT_ID) list.current?.focus();
+    // Other controls lie between the list and whatever has opened it. A menu that closes moves the focus itself, within a frame.
+    const frame = requestAnimationFrame(() => setTimeout(() => list.current?.focus()));
+    return () => cancelAnimationFrame(frame);
   }, []);
   return (
     <section

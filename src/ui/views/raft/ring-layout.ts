@@ -23,6 +23,7 @@ const SMALLEST_RADIUS = 40;
 const MARGIN = 6;
 /** The timer's label sits on the lower rim and reaches this far beyond it. */
 const TIMER_LABEL = 9;
+const TIMER_WIDTH = 44;
 const LABELLED_BUTTON_WIDTH = 72;
 const BUTTON_GAP = 6;
 const PAIR_GAP = 4;
@@ -175,10 +176,18 @@ function isClear(positions: readonly RingPosition[], radius: number, { isFlat, l
         : Math.hypot(a.center.x - b.center.x, a.center.y - b.center.y) >= 2 * radius + link &&
           Math.max(Math.abs(a.center.x - b.center.x), Math.abs(a.center.y - b.center.y)) >= 2 * radius &&
           distanceToBox(a.center, b.button) >= radius + 4 &&
+          !overlaps(timerLabelOf(a.center, radius), b.button) &&
           !overlaps(a.button, b.button),
     ),
   );
 }
+
+const timerLabelOf = ({ x, y }: Point, radius: number): Box => ({
+  x: x - TIMER_WIDTH / 2,
+  y: y + radius - TIMER_LABEL,
+  w: TIMER_WIDTH,
+  h: 2 * TIMER_LABEL,
+});
 
 export function distanceToBox(point: Point, { x, y, w, h }: Box): number {
   return Math.hypot(Math.max(x - point.x, 0, point.x - x - w), Math.max(y - point.y, 0, point.y - y - h));
