@@ -177,7 +177,7 @@ function watchHover(terminal: Terminal, element: HTMLElement): (named: ObjectRef
     tell();
   };
   element.addEventListener('mousemove', onMove);
-  element.addEventListener('mouseleave', onLeave);
+  element.addEventListener('pointerleave', onLeave);
   return (ref) => {
     named = ref;
     tell();
