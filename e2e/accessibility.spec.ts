@@ -84,7 +84,7 @@ test('the main job can be done by keyboard alone @long', async ({ swarm }) => {
   };
   const tabTo = async (name: string, direction: 'Tab' | 'Shift+Tab') => {
     const target = page.getByRole('button', { name, exact: true });
-    for (let stops = 0; stops < 70; stops++) {
+    for (let stops = 0; stops < 90; stops++) {
       if (await target.evaluate((element) => element === document.activeElement)) return;
       await key(direction);
     }

@@ -63,6 +63,7 @@ test('a task that may not be restarted stays in the picture, and the inspector s
   await swarm.advance(30);
   await swarm.selectButton('flaky.1, Failed').click();
   await expect(detail(swarm, 'Exit code')).toHaveText('3');
+  await swarm.page.keyboard.press('Escape');
   await swarm.clickOn(`service:${(await swarm.snapshot()).services[0]!.id}`);
   await openTab(swarm, 'Why');
   await expect(swarm.inspector.getByRole('heading', { name: 'Why is a task of flaky not restarted?' })).toBeVisible();

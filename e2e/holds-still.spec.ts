@@ -66,7 +66,7 @@ for (const [width, height, tag] of [
     const before = await boxes();
     expect(before).toHaveLength(5);
 
-    await terminal.enter('docker service ps web');
+    await terminal.enter('docker service ps web; docker node ls');
     await expect(swarm.dock).toHaveAttribute('data-dock', 'raised');
     await expectUnmoved('a table');
     await page.keyboard.press('Escape');

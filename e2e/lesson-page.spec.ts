@@ -84,7 +84,9 @@ test('the caption and the Raft view fit between a lesson and the inspector @long
   await expect.poll(() => swarm.caption.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
 });
 
-test('the Scheduler view opens on a Pending service, and shows all its nodes in Work @long', async ({ swarm }) => {
+test('the Scheduler view opens on a Pending service, and shows all its nodes above a tall terminal @long', async ({
+  swarm,
+}) => {
   await swarm.open();
   await swarm.enlargeTerminal();
   await swarm.run('node1', 'docker service create -d --name zcache --constraint node.labels.storage==ssd redis');

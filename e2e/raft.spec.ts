@@ -112,11 +112,10 @@ for (const managers of [6, 7]) {
     await swarm.open(`./?lens=raft&start=${managers}+0`);
     await swarm.openHistory();
     const ring = page.getByRole('region', { name: 'Managers' });
-    for (const layout of ['Watch', 'Work'] as const) {
-      if (layout === 'Work') await swarm.enlargeTerminal();
-      await expectCleanLayout(ring, `the ring in ${layout}`);
-    }
-    await page.getByRole('button', { name: 'Kill node1', exact: true }).click();
+    await expectCleanLayout(ring, 'the ring above a low terminal');
+    await swarm.enlargeTerminal();
+    await expectCleanLayout(ring, 'the ring above a tall terminal');
+    await page.getByRole('button', { name: 'Kill node1', exact: true }).press('Enter');
     await swarm.advance(5);
     await expectCleanLayout(ring, 'the ring without a leader');
     await expectCleanLayout(page.locator('#stage'), 'the view', { mayScroll: true });

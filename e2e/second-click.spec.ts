@@ -56,6 +56,7 @@ test('a second click on a task does not kill it, but a click that insists does',
 
 test('Kill works at once after the pointer has moved @long', async ({ swarm, page }) => {
   const { isRunning } = await selectTask(swarm);
+  await page.mouse.move(600, 80);
   await page.getByRole('button', { name: 'Kill web.4' }).click();
   expect(await isRunning()).toBe(false);
 });

@@ -278,8 +278,7 @@ test('names link to objects in the view and back, and a URL opens the simulated 
   await page.mouse.click(name.x, name.y);
   await expect(swarm.selected).toHaveText(/node4/);
 
-  const { spot: machine } = await swarm.locate('machine:node5');
-  await page.mouse.move(machine.x, machine.y);
+  await swarm.selectButton('node5, ').hover();
   const marked = async () =>
     (
       await terminal.box

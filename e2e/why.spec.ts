@@ -36,7 +36,8 @@ async function expectChain(swarm, first, ...later) {
 
 /** Selects a task through the links in the service's details. */
 async function selectTask(swarm, task) {
-  await swarm.clickOn(`service:${task.serviceId}`);
+  // The inspector may lie over the list of services.
+  await swarm.object(`service:${task.serviceId}`).press('Enter');
   await tab(swarm, 'Details').click();
   await swarm.inspector.getByRole('button', { name: `${task.serviceName}.${task.slot}`, exact: true }).click();
 }
