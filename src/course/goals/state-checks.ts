@@ -30,7 +30,7 @@ export function stateVerdict(check: StateCheck, snapshot: Snapshot): Verdict {
   // If all hold, the last is the most specific, which is what a `not` around the check objects to.
   const [holds, saw] = aspects.find(([isMet]) => !isMet) ?? aspects.at(-1)!;
   const isUnlisted = !snapshot.quorum && ['node', 'nodes', 'managers'].some((field) => field in check);
-  const isUnknown = !isStoreVisible(snapshot) && STORE_CHECKS.some((field) => field in check);
+  const isUnknown = STORE_CHECKS.some((field) => field in check) && !isStoreVisible(snapshot);
   return { holds, saw: isUnlisted ? t`No manager is running.` : saw(), ...(isUnknown && { isUnknown }) };
 }
 
