@@ -1,4 +1,4 @@
-/** The watched swarm does not answer. Nothing else is known about it then. */
+/** The watched swarm does not answer, or its manager knows of no leader. Nothing else is known about it then. */
 import { CLUSTER, type Rule } from '../rule.ts';
 
 export const swarmUnreadable: Rule<'swarm-unreadable'> = {
