@@ -1,6 +1,6 @@
 /** Divides the sidebar's height between Services and Clients. How the cluster is doing has no say, so trouble moves no control. */
 
-/** What a service shows besides its row. */
+/** The optional details below a service row. */
 export interface RowDetails {
   slots: 'none' | 'thin' | 'numbered';
   hasImage: boolean;
