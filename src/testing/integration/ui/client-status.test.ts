@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { diagnose } from '../../../sandbox/simulation/world-diagnosis.ts';
 import { clientStatus, shareText } from '../../../ui/views/overview/sidebar/client-status.ts';
 import { recentWaits } from '../../../ui/views/overview/sidebar/recent-waits.ts';
 import { Visited } from '../../fixtures/visited.ts';
@@ -68,4 +69,25 @@ it('has the wait and its curve from the first cost on, through an overload and a
 
   expect((await waitsAfter('0', 10)).at(-1)).toBeLessThan(10_000);
   expect(said()).toBe('No request fails');
+});
+
+it.each([
+  ['voting-app', 'docker service scale -d db=0', 'Internal requests fail'],
+  ['first-swarm', 'docker-machine kill node1 node2 node3', 'Requests failed just now'],
+])('never denies the failures that the caption reports in %s after %s', async (scenario, command, text) => {
+  const user = new Visited(scenario);
+  const { world } = user;
+  await user.wait(6);
+  await user.run('node1', command);
+  const said = new Set<string>();
+  for (let second = 0; second < 40; second++) {
+    await user.wait(1);
+    const { findings, story } = diagnose(world, world.snapshot());
+    const isReported =
+      findings.some(({ code, severity }) => code === 'requests-failing' && severity === 'problem') ||
+      JSON.stringify(story ?? null).includes('failsRequests');
+    if (isReported) said.add(clientStatus({ ...world.snapshot(), findings, story }, world.requestHistory).text);
+  }
+  expect([...said]).toContain(text);
+  expect([...said]).not.toContain('No request fails');
 });

@@ -28,7 +28,19 @@ export function clientStatus(snapshot: Snapshot, history: RequestHistory): Statu
   const wait = waitText(snapshot);
   if (wait) return { tone: 'waiting', text: wait };
   if (loads.some((load) => isOverdue(load, now))) return { tone: 'waiting', text: t`Some requests hang` };
+  const reported = reportedText(snapshot);
+  if (reported) return { tone: 'bad', text: reported };
   return ended > 0 ? { tone: 'good', text: t`No request fails` } : { tone: 'plain', text: t`No answer yet` };
+}
+
+/** The caption looks further back than the window, and also at the requests between services. This text must not deny it. */
+function reportedText({ findings = [], story }: Snapshot): string | null {
+  const callers = findings.flatMap((one) =>
+    one.code === 'requests-failing' && one.severity === 'problem' ? [one.figures.from] : [],
+  );
+  const outcome = story?.phase.is === 'recap' ? story.phase.outcome : null;
+  if (callers.includes(null) || (outcome?.is === 'quorum' && outcome.failsRequests)) return t`Requests failed just now`;
+  return callers.length > 0 ? t`Internal requests fail` : null;
 }
 
 function windowOf(sending: readonly LoadView[]): Micros {
