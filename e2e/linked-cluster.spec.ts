@@ -1,6 +1,6 @@
 /** The cluster of a linked lesson, sheet or talk is known only once their code has arrived. No other is started meanwhile. */
-import { expect, type Route } from '@playwright/test';
-import { test } from './support/swarm-page.ts';
+import { expect, type Page, type Route } from '@playwright/test';
+import { SwarmPage, test } from './support/swarm-page.ts';
 
 const LESSON_CODE = /\/lesson-activity-[^/]*\.js$/;
 const ENGINE = /\/worker-(?!client)[^/]*\.js$/;
@@ -100,7 +100,49 @@ test('a link to a lab sheet starts no cluster while the sheet is fetched @long',
   await expect(swarm.card('node1')).toBeVisible();
 });
 
-for (const query of ['lesson=nonsense', 'scene=nonsense', 'talk=nonsense', 'scene', 'embed&lesson=init-and-join'])
+/** Returns a function that tells whether the page has asked its worker to load a scenario. Comparisons and shared sessions have other calls. */
+async function watchForScenario(page: Page): Promise<() => Promise<boolean>> {
+  await page.addInitScript(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (...sent: [{ call?: { call?: string } }]) {
+      if (sent[0].call?.call === 'load') sessionStorage.setItem('loaded', '1');
+      postMessage.apply(this, sent);
+    };
+  });
+  return () => page.evaluate(() => sessionStorage.getItem('loaded') !== null);
+}
+
+test('a link to a comparison starts no other cluster @long', async ({ swarm, page }) => {
+  const hasLoaded = await watchForScenario(page);
+  await swarm.openRunning('./?compare=managers');
+  await expect(swarm.card('node1')).toBeVisible();
+  await expect(page.getByRole('main').locator('iframe')).toBeVisible();
+  expect(await hasLoaded()).toBe(false);
+});
+
+test('a link that contains a lab sheet starts no other cluster @long', async ({ swarm, page, browser }) => {
+  await page.route('**/lab.md', (route) => route.fulfill({ body: '# Lab\n\n```sh\ndocker swarm init\n```\n' }));
+  await swarm.openRunning('./?sheet=lab.md');
+  await expect(swarm.card('node1')).toBeVisible();
+  const { address } = await page.evaluate(() => window.swarmscope.share());
+  const student = new SwarmPage(await browser.newPage());
+  const hasLoaded = await watchForScenario(student.page);
+  await student.openRunning(address);
+  await expect(student.page.getByRole('complementary', { name: 'Guide' })).toContainText('docker swarm init');
+  await expect(student.card('node1')).toBeVisible();
+  expect(await hasLoaded()).toBe(false);
+  await student.page.close();
+});
+
+for (const query of [
+  'compare=nonsense',
+  'compare',
+  'lesson=nonsense',
+  'scene=nonsense',
+  'talk=nonsense',
+  'scene',
+  'embed&lesson=init-and-join',
+])
   test(`?${query} brings no cluster, so the default one is shown @long`, async ({ swarm }) => {
     await swarm.openRunning(`./?${query}`);
     await expect(swarm.card('node5')).toBeVisible();

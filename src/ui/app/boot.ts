@@ -11,6 +11,7 @@ import { type Activity, FREE_PLAY } from '../state/activity/record.ts';
 import type { Opening } from '../state/activity/what-opens.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { requestedClients, requestedScenario } from '../state/requested-scenario.ts';
+import { sheetInUrl } from '../state/requested-session.ts';
 import { connectServed, servedSession } from '../state/server-connection.ts';
 import type { WorkerConnection } from '../state/worker-client.ts';
 
@@ -18,8 +19,8 @@ import type { WorkerConnection } from '../state/worker-client.ts';
 interface Booted {
   link: WorkerConnection;
   /**
-   * `recorded`: the default scenario, which the page can draw without the engine. `linked`: a lesson, sheet or talk brings its
-   * own. Any other has been `requested` already.
+   * `recorded`: the default scenario, which the page can draw without the engine. `linked`: a lesson, sheet, talk or comparison
+   * brings its own. Any other has been `requested` already.
    */
   cluster: 'recorded' | 'linked' | 'requested';
   /** Starts the recorded cluster, or the fallback for a linked one. */
@@ -95,7 +96,8 @@ function boot(): Booted {
 function bringsCluster(activity: Activity): boolean {
   // `play` starts the first cluster, and a scene's must stand still while it is built.
   if (new URLSearchParams(location.search).has('play')) return false;
-  if (activity.kind === 'sheet') return activity.address !== '';
+  if (activity.kind === 'sheet') return activity.address !== '' || sheetInUrl(location.hash) !== null;
+  if (activity.kind === 'comparison') return activity.preset !== '';
   return activity.kind === 'lesson' || (activity.kind === 'talk' && activity.source !== null);
 }
 

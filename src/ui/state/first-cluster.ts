@@ -1,5 +1,5 @@
 /**
- * A linked lesson, sheet or talk loads the page's first cluster itself. The default scenario is its fallback, and starts only
+ * A linked lesson, sheet, talk or comparison loads the page's first cluster itself. The default scenario is its fallback, and starts only
  * if something needs a cluster before that, or if the link leads nowhere.
  */
 
@@ -19,13 +19,16 @@ export const isFirstClusterDeferred = (): boolean => loadFallback !== null;
 
 /** Makes sure that the worker will have a cluster for the call that is about to be sent, and returns the call to send. */
 export function provideClusterFor(request: PageCall): PageCall {
-  if (!loadFallback || request.call === 'kept') return request;
-  if (request.call !== 'load' && request.call !== 'open') loadFallback();
+  if (!loadFallback || request.call === 'kept' || request.call === 'is-unused') return request;
+  if (!loadsCluster(request)) loadFallback();
   loadFallback = null;
   return request.call === 'open'
     ? { ...request, otherwise: requestedScenario(location.search).start, clients: requestedClients(location.search) }
     : request;
 }
+
+const loadsCluster = (request: PageCall): boolean =>
+  request.call === 'load' || request.call === 'open' || (request.call === 'compare' && 'left' in request.with);
 
 /** Resolves once the page has a cluster, which is the fallback unless another has been requested. */
 export function anyCluster(): Promise<void> {

@@ -39,7 +39,7 @@ export const runRecord: Runner = async ({ activity }, view, signal) => {
       return code?.runLesson(activity, view, signal);
     }
     case 'sheet': {
-      if (!view && sheetInUrl(location.hash)) return unlessAborted(signal, anyCluster()).then(openAddress);
+      if (!view && sheetInUrl(location.hash)) return openSheetInAddress(signal);
       const code = await loaded(signal, () => import('../../player/sheet/sheet-activity.ts'));
       return code?.runSheet(activity, view, signal);
     }
@@ -53,6 +53,11 @@ export const runRecord: Runner = async ({ activity }, view, signal) => {
     }
   }
 };
+
+/** The link holds the sheet's cluster too. */
+async function openSheetInAddress(signal: AbortSignal): Promise<void> {
+  if (await loaded(signal, () => import('../../player/sheet/shared-sheet.ts'))) await openAddress();
+}
 
 /** Makes the cluster that the address names, for an entry of the browser's history that has no autosave. */
 async function openAddress(): Promise<void> {
