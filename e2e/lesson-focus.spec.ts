@@ -147,6 +147,16 @@ test.describe('on a phone', () => {
   });
 });
 
+test('a lesson shows the card of services once there is one @long', async ({ swarm }) => {
+  await swarm.open('./?lesson=init-and-join&step=2');
+  const services = swarm.stage.getByRole('region', { name: 'Services' });
+  await expect(swarm.card('node1')).toBeVisible();
+  await expect(services).toBeHidden();
+  await swarm.run('node1', 'docker swarm init --advertise-addr 192.168.99.101');
+  await swarm.run('node1', 'docker service create -d --name web nginx');
+  await expect(services).toContainText('web');
+});
+
 test('a step that says "Click Add" shows Add @long', async ({ swarm, page }) => {
   await new LessonColumn(swarm).openOwn(lesson(' Click Add.'));
   await expect(page.getByRole('button', { name: 'Tools' })).toBeHidden();
