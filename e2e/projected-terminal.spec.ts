@@ -54,7 +54,7 @@ test('the text size is remembered, for the desk and the projector separately @lo
   await swarm.open();
   await swarm.more('Terminal text size');
   await page.getByRole('slider', { name: 'Terminal text size' }).press('ArrowRight');
-  await expect(rows).toHaveCSS('font-size', '15px');
+  await expect(rows).toHaveCSS('font-size', '16px');
   await page.keyboard.press('Escape');
   await swarm.more('Presentation mode');
   await expect(rows).toHaveCSS('font-size', '18px');
@@ -63,7 +63,7 @@ test('the text size is remembered, for the desk and the projector separately @lo
   await page.reload();
   await expect(rows).toHaveCSS('font-size', '23px');
   await page.getByRole('button', { name: 'Exit presentation mode' }).click();
-  await expect(rows).toHaveCSS('font-size', '15px');
+  await expect(rows).toHaveCSS('font-size', '16px');
 });
 
 test('Present plays a recorded demo, with one press for each command @long', async ({ swarm, page }) => {

@@ -16,7 +16,7 @@ export const accentNote = 'rounded-control bg-accent-soft px-3 py-1.5';
 export const dangerNote = 'rounded-control bg-danger-soft px-3 py-1.5';
 
 /** A piece of code in a sentence. */
-export const inlineCode = 'rounded-[4px] bg-t1/7 px-0.5 font-mono text-[0.88em]';
+export const inlineCode = 'rounded-[4px] bg-t1/7 px-0.5 font-mono text-[length:max(13px,0.88em)]';
 
 /** The last row of a `Dialog`, which stays in sight. Its margins take back the dialog's padding. */
 export const dialogFooter =

@@ -130,8 +130,8 @@ function ScenarioButton() {
     return (
       <span title={stale?.reason ?? title} className="flex min-w-0 items-baseline gap-2 px-2 text-t2">
         <span className="truncate">{title}</span>
-        {!canWrite && <span className="flex-none text-caption phone:hidden">{t`read-only`}</span>}
-        {stale && <span className="flex-none text-caption font-semibold text-danger">{t`Stale since ${time}`}</span>}
+        {!canWrite && <span className="flex-none text-small phone:hidden">{t`read-only`}</span>}
+        {stale && <span className="flex-none text-small font-semibold text-danger">{t`Stale since ${time}`}</span>}
       </span>
     );
   }

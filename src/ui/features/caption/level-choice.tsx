@@ -27,7 +27,7 @@ export function LevelChoice() {
             className="accent-accent"
           />
           <span className="whitespace-nowrap">{names[one.level]}</span>
-          <span className="text-caption text-t2">{one.about}</span>
+          <span className="text-small text-t2">{one.about}</span>
         </label>
       ))}
     </fieldset>

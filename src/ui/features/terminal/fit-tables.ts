@@ -8,8 +8,7 @@ import { useTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
 import { TableWidth } from './table-width.ts';
 
-/** Below this width in pixels, `docker service ps` needs the smaller type. */
-const ROOM_FOR_LARGE_TYPE = 1100;
+const TYPE_SIZE = 13;
 
 export interface TableFit {
   fit(): void;
@@ -27,8 +26,7 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
     const inner = terminal.element?.parentElement;
     if (element.offsetParent === null || !inner) return;
     const { scrollLeft } = element;
-    const usualSize = element.offsetWidth < ROOM_FOR_LARGE_TYPE ? 12 : 13;
-    terminal.options.fontSize = Math.round(usualSize * useTerminalTextSize.getState().docked);
+    terminal.options.fontSize = Math.round(TYPE_SIZE * useTerminalTextSize.getState().docked);
     inner.style.width = '';
     const visible = addon.proposeDimensions();
     if (!visible || Number.isNaN(visible.cols)) return;

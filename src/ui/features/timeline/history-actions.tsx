@@ -28,7 +28,7 @@ export function FoundActions({ text }: { text: string }): JSX.Element {
     <ol className="max-h-[40%] flex-none overflow-y-auto px-4 text-small">
       {found.map((entry) => (
         <li key={entry.key} className="flex items-center gap-1.5 py-1">
-          <time className="text-caption text-t3">{timeText(entry.from, 0)}</time>
+          <time className="text-small text-t3">{timeText(entry.from, 0)}</time>
           <span className="min-w-0 flex-1 font-semibold wrap-anywhere">{entry.name}</span>
           <GoBefore entry={entry} />
         </li>
@@ -67,7 +67,7 @@ export function HistoryActions(): JSX.Element {
             <li ref={isOpen ? (chosen ? reveal : follow) : null} className="scroll-mb-7 border-t border-line">
               <div className={`flex items-center gap-1 pr-4 ${index > current ? 'text-t3' : ''}`}>
                 <Fold isOpen={isOpen} onClick={() => unfold(isOpen ? null : key, null)}>
-                  <time className="text-caption text-t3">{timeText(entry.from, 0)}</time>
+                  <time className="text-small text-t3">{timeText(entry.from, 0)}</time>
                   <span className={`my-1 font-semibold ${isOpen ? '' : 'line-clamp-2'}`}>{name}</span>
                 </Fold>
                 {entry.kind !== 'setup' && <GoBefore entry={entry} />}
@@ -114,9 +114,9 @@ function Steps({ entry: { after, chapters }, upTo, isCurrent, open, onOpen }: St
         <li key={`${from} ${label}`} aria-current={index === current && 'step'}>
           <Fold isOpen={index === open} onClick={() => onOpen(index === open ? null : index)}>
             <span className={index === current ? 'font-semibold text-accent' : ''}>{label}</span>
-            {duration !== null && <span className="text-caption text-t3">{durationText(duration)}</span>}
+            {duration !== null && <span className="text-small text-t3">{durationText(duration)}</span>}
             {continues && (
-              <span className="ml-auto max-w-[45%] pr-4 text-right text-caption text-t2">{t`continues “${continues}”`}</span>
+              <span className="ml-auto max-w-[45%] pr-4 text-right text-small text-t2">{t`continues “${continues}”`}</span>
             )}
           </Fold>
           {index === open && (

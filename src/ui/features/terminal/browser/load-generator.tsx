@@ -146,7 +146,7 @@ function Counts({ load }: { load: LoadView }) {
         {failures.map(({ words, count }) => (
           <li key={words} className="pt-0.5">
             <CountLine name={t`✕ failed`} count={count} share={count / most} identity={null} />
-            <p className="pl-3 text-caption text-t2">{words}</p>
+            <p className="pl-3 text-small text-t2">{words}</p>
           </li>
         ))}
       </ul>

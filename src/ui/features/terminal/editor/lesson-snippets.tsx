@@ -11,7 +11,7 @@ export function LessonSnippets({ file }: { file: string }): JSX.Element | null {
       aria-label={t`From the lesson`}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
       tabIndex={0}
-      className="flex-none overflow-auto border-line bg-card px-3 py-1 text-caption/4 phone:max-h-1/3 phone:border-t desktop:max-w-2/5 desktop:border-l"
+      className="flex-none overflow-auto border-line bg-card px-3 py-1 text-small/4 phone:max-h-1/3 phone:border-t desktop:max-w-2/5 desktop:border-l"
     >
       <h3 className="font-semibold text-t2">{t`From the lesson`}</h3>
       {snippets.map((text) => (

@@ -20,7 +20,7 @@ export function ManagersFigure({ managers }: { managers: readonly DrawnManager[]
     <div
       role="img"
       aria-label={managers.map(description).join(' ')}
-      className={`${well} p-1.5 text-caption/3.5 wrap-normal ${hasLogs ? 'grid grid-cols-[auto_1fr] gap-x-1.5 gap-y-0.5' : 'flex flex-wrap justify-center gap-1.5'}`}
+      className={`${well} p-1.5 text-small/3.5 wrap-normal ${hasLogs ? 'grid grid-cols-[auto_1fr] gap-x-1.5 gap-y-0.5' : 'flex flex-wrap justify-center gap-1.5'}`}
     >
       {managers.map((manager) => (
         <div key={manager.name} className="contents">
