@@ -36,7 +36,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
       </dl>
       <ScrollRegion
         name={t`Message`}
-        className={`${well} max-h-[40vh] overflow-auto p-3 text-small whitespace-pre-wrap font-mono`}
+        className={`${well} max-h-[calc(40*var(--dvh))] overflow-auto p-3 text-small whitespace-pre-wrap font-mono`}
       >
         {crash.message}
       </ScrollRegion>

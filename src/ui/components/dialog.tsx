@@ -22,9 +22,10 @@ export function Dialog(props: { title: string; onClose?: () => void; children: R
       onClick={(event) => {
         if (event.target === ref.current) onClose?.();
       }}
-      className={`m-auto max-h-[calc(100dvh-32px)] max-w-[calc(100vw-24px)] ${width} overflow-auto rounded-area bg-card p-0 text-t1 shadow-overlay [--overlay-zoom:1]`}
+      className="m-auto max-h-[calc(100dvh-32px)] max-w-[calc(100vw-24px)] overflow-auto rounded-area bg-card p-0 text-t1 shadow-overlay"
     >
-      <div className="p-6 phone:p-4">
+      {/* Presentation mode zooms only the content, because a menu that opens from it is placed in the window's pixels. */}
+      <div className={`${width} max-w-full p-6 [zoom:var(--overlay-zoom,1)] phone:p-4`}>
         <div className="mb-3 flex items-start justify-between gap-4">
           <h2 id={titleId} className="text-title font-bold wrap-anywhere">
             {title}

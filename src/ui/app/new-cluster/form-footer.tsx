@@ -9,7 +9,7 @@ export function FormFooter(props: { failure: string; hint: string; children: Rea
     <div className={`${dialogFooter} mt-3`}>
       <Alert
         message={failure}
-        className={`${dangerNote} mb-3 max-h-[30dvh] overflow-y-auto whitespace-pre-wrap text-danger wrap-anywhere`}
+        className={`${dangerNote} mb-3 max-h-[calc(30*var(--dvh))] overflow-y-auto whitespace-pre-wrap text-danger wrap-anywhere`}
       />
       <div className="flex flex-wrap items-center justify-end gap-x-2 gap-y-2">
         <p aria-live="polite" className="min-w-0 flex-1 basis-64 text-small text-t2 wrap-anywhere">

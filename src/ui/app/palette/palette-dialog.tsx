@@ -83,7 +83,7 @@ export default function PaletteDialog() {
         id={list}
         role="listbox"
         aria-label={t`Results`}
-        className="h-[clamp(120px,100dvh-186px,640px)] overflow-y-auto"
+        className="h-[clamp(120px,100*var(--dvh)-186px,640px)] overflow-y-auto"
       >
         {found.map((entry, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the keys are the input's.

@@ -22,7 +22,7 @@ export default function GlossaryDialog() {
       <Button data-begin-here="" className="mb-3" onClick={() => openDialog('palette')}>{t`Search for a term`}</Button>
       <ScrollRegion
         name={t`Definitions`}
-        className="h-[min(640px,calc(100dvh-172px))] overflow-y-auto border-t border-line"
+        className="h-[min(640px,calc(100*var(--dvh)-172px))] overflow-y-auto border-t border-line"
       >
         <dl className="text-lens">
           {entries.map(({ name, definition }) => (
