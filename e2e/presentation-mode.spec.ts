@@ -57,3 +57,21 @@ test('presentation mode takes clicks where they land, shows the last command, an
   await page.keyboard.press('v');
   await expect.poll(() => stage.boundingBox()).toEqual(desktop);
 });
+
+test('Alt+V works from the terminal, and a dialog is as large as the rest @long', async ({ swarm, page }) => {
+  await swarm.open();
+  await swarm.terminal('node1').enter('pwd');
+  await page.keyboard.press('Alt+v');
+  await expect(page.getByRole('button', { name: 'Exit presentation mode' })).toBeVisible();
+  for (const [key, name] of [
+    ['Alt+Shift+Slash', 'Help and shortcuts'],
+    ['Control+k', 'Search'],
+  ] as const) {
+    await page.keyboard.press(key);
+    const dialog = page.getByRole('dialog', { name });
+    expect((await dialog.getByRole('heading', { name }).first().boundingBox())!.height).toBeGreaterThan(48);
+    await expect(dialog).toBeInViewport({ ratio: 1 });
+    expect(await dialog.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+    await page.keyboard.press('Escape');
+  }
+});

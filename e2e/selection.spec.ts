@@ -30,8 +30,7 @@ test('the selection shows in the picture and the inspector @long', async ({ swar
   await inspector.getByRole('button', { name: 'node4', exact: true }).click();
   await expect(swarm.card('node4')).toHaveAttribute('data-highlight', 'selected');
 
-  // The inspector lies over the list of services.
-  await swarm.object(`service:${task.serviceId}`).press('Enter');
+  await swarm.object(`service:${task.serviceId}`).click();
   await expect(inspector.getByText('6 of 6 running')).toBeVisible();
   await expect(marked).toHaveCount(6);
   await swarm.stage.locator('[data-ref^="network:"]').click();

@@ -1,6 +1,6 @@
 /**
  * The keyboard shortcuts. A character typed alone goes to the terminal, so as a shortcut it takes Alt, except on a page
- * without a terminal. None applies in a text field, and those without a modifier can be turned off in the help.
+ * without a terminal. Only Alt+V applies in the terminal and none in a text field, and those without a modifier can be turned off in the help.
  */
 
 import { t } from '@lingui/core/macro';
@@ -9,7 +9,7 @@ import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { closeDialog, openDialog, useDialog } from '../state/dialog.ts';
-import { isDockRaised, lowerDock, showTerminal, useDock } from '../state/dock.ts';
+import { isDockRaised, lowerDock, lowerTerminal, showTerminal, useDock } from '../state/dock.ts';
 import { closeDrawing, useDrawings } from '../state/drawings.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { isFollowing } from '../state/followed.ts';
@@ -17,7 +17,7 @@ import { useGuide } from '../state/guide.ts';
 import { useOpening } from '../state/opening.ts';
 import { clearPreview } from '../state/preview-state.ts';
 import { stopTyping, useProjectedTerminal } from '../state/projected-terminal.ts';
-import { containerWithId, machineNamed, splitRef, taskWithId } from '../state/rows.ts';
+import { hostOfRef, machineNamed } from '../state/rows.ts';
 import { changeSettings, useSettings } from '../state/settings.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { requestTerminalFocus } from '../state/terminal-sessions.ts';
@@ -87,7 +87,11 @@ export const keyBindings: readonly KeyBinding[] = [
       if (selection !== null) select(null);
       else if (historyOpen) useSidePanel.setState({ historyOpen: false });
       else if (isDockRaised(useDock.getState())) lowerDock();
-      else return false;
+      else {
+        // The projected terminal has no state of being raised, and Escape may also be meant for the browser's full screen.
+        if (useProjectedTerminal.getState().isShown) lowerTerminal();
+        return false;
+      }
       return true;
     },
   },
@@ -151,6 +155,13 @@ function isPaletteKey(event: KeyboardEvent): boolean {
   return !isShell && !document.querySelector('dialog[open]');
 }
 
+/** The shell has no use for Alt+V, and a teacher presses it between two commands. */
+export function isPageKeyInTerminal(event: KeyboardEvent): boolean {
+  const { altKey, ctrlKey, metaKey, target } = event;
+  const isInTerminal = target instanceof Element && target.closest('#terminal .xterm') !== null;
+  return isInTerminal && altKey && !ctrlKey && !metaKey && keysUnderAlt(event).includes('v');
+}
+
 /** Ctrl+Z undoes, and Ctrl+Shift+Z or Ctrl+Y redoes. A Mac has Command in place of Ctrl. */
 function undoDirection({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): 'undo' | 'redo' | null {
   if (!(ctrlKey || metaKey) || altKey) return null;
@@ -177,7 +188,12 @@ export function listenToKeys(): () => void {
       openDialog('palette');
       return;
     }
-    if (event.defaultPrevented || event.isComposing || takesKeys(event.target, event.key)) return;
+    if (
+      event.defaultPrevented ||
+      event.isComposing ||
+      (takesKeys(event.target, event.key) && !isPageKeyInTerminal(event))
+    )
+      return;
     const direction = undoDirection(event);
     if (direction) {
       event.preventDefault();
@@ -261,16 +277,6 @@ export function neighbourMachine(
   if (!current) return `machine:${(direction > 0 ? machines[0] : machines.at(-1))?.name}`;
   const index = machines.indexOf(current) + direction;
   return `machine:${machines.at(index % machines.length)?.name}`;
-}
-
-/** Returns the host that an object is on. */
-function hostOfRef(snapshot: Snapshot, ref: ObjectRef): string | null {
-  const { kind, id } = splitRef(ref);
-  if (kind === 'machine') return id;
-  if (kind === 'task') return taskWithId(snapshot, id)?.machine ?? null;
-  if (kind === 'container') return containerWithId(snapshot, id)?.machine.name ?? null;
-  if (kind === 'node') return snapshot.nodes.find((node) => node.id === id)?.machine ?? null;
-  return null;
 }
 
 /** Opens the menu of the focused object, or else of the selected one, at its element if the view has one. */

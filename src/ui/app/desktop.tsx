@@ -1,14 +1,14 @@
 /** The layout for a wide window. The stage keeps its size: the dock and the panels open over it. */
 
 import { t } from '@lingui/core/macro';
-import { type CSSProperties, type PointerEvent, Suspense } from 'react';
+import { type CSSProperties, Suspense } from 'react';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { card } from '../components/surfaces.ts';
 import { useHasLesson, useHasSheet } from '../state/activity/activity.ts';
-import { LOW, SCROLLING } from '../state/breakpoints.ts';
+import { SCROLLING } from '../state/breakpoints.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
-import { isDockRaised, lowerTerminal, useDock } from '../state/dock.ts';
+import { isDockRaised, lowerForPicture, useDock } from '../state/dock.ts';
 import { useFailureTest } from '../state/failure-test.ts';
 import { useHasLessonColumn } from '../state/guide.ts';
 import { useHiddenParts } from '../state/hidden-parts.ts';
@@ -17,7 +17,7 @@ import { useSidePanel } from '../state/side-panel.ts';
 import { useTerminalTextSize } from '../state/terminal-text-size.ts';
 import { ColumnLoading } from './column-loading.tsx';
 import { Dock } from './dock.tsx';
-import { dockHeights, LEAST_PICTURE, SCROLLING_PAGE, TABS_HEIGHT } from './dock-height.ts';
+import { dockHeights, LEAST_PICTURE, SCROLLING_PAGE } from './dock-height.ts';
 import { FloatingPanel } from './floating-panel.tsx';
 import { ComparePanel, LessonPanel, SheetPanel } from './lazy-parts.ts';
 import { TopBar } from './top-bar/top-bar.tsx';
@@ -29,9 +29,7 @@ const heights = { '--page': `${SCROLLING_PAGE}px`, '--least-picture': `${LEAST_P
 export function Desktop() {
   const windowHeight = useWindowHeight();
   const pageHeight = useMedia(SCROLLING) ? SCROLLING_PAGE : windowHeight;
-  // A low window cannot spare the rows of a terminal that a lesson's step has folded.
-  const isLow = useMedia(LOW);
-  const chosen = useDock((state) => (isLow && state.isFolded ? TABS_HEIGHT : state.height));
+  const chosen = useDock((state) => state.height);
   const outputRows = useDock((state) => (state.tab === 'terminal' ? state.outputRows : null));
   const stepRows = useDock((state) => state.step?.rows ?? null);
   const textSize = useTerminalTextSize((state) => state.docked);
@@ -55,25 +53,20 @@ export function Desktop() {
           <div className="relative flex min-h-0 flex-1" style={{ '--covered': `${covered}px` } as CSSProperties}>
             <main
               className="flex min-h-0 min-w-0 flex-1"
-              data-beside-lesson={(hasLesson && !isLow) || undefined}
+              data-beside-lesson={hasLesson || undefined}
               onPointerUpCapture={lowerForPicture}
             >
               <ErrorBoundary>
                 <ViewOrComparison />
               </ErrorBoundary>
             </main>
-            {hasPanel && <FloatingPanel covered={covered} isColumn={isTesting} />}
+            {hasPanel && <FloatingPanel />}
           </div>
           <Dock {...dock} />
         </div>
       </div>
     </div>
   );
-}
-
-/** A click or a gesture on the picture lowers the terminal. One in a menu or a list over it does not. */
-function lowerForPicture({ target }: PointerEvent): void {
-  if (useDock.getState().isRaised && target instanceof Element && target.closest('#stage')) lowerTerminal();
 }
 
 /** The full-height column of a lesson, a lab sheet or a comparison. */

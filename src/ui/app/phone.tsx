@@ -1,7 +1,7 @@
-/** The layout for a narrow window: the same tabs and buttons, the picture first, and one panel at a time below it. */
+/** The layout for a narrow window: the same tabs and buttons, the picture first, and one panel at a time over its bottom. */
 
 import { t } from '@lingui/core/macro';
-import { Suspense, useEffect } from 'react';
+import { type CSSProperties, Suspense, useEffect } from 'react';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { SheetBar } from '../features/sheet/sheet-bar.tsx';
@@ -16,6 +16,8 @@ import { useGuide, useHasLessonColumn } from '../state/guide.ts';
 import { useHiddenParts } from '../state/hidden-parts.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { useStories } from '../state/stories.ts';
+import { useElementSize } from '../views/canvas/element-size.ts';
+import { objectElements } from '../views/canvas/objects/object-boxes.ts';
 import { ColumnLoading } from './column-loading.tsx';
 import { phoneDockHeight } from './dock-height.ts';
 import { ComparePanel, LessonPanel, SheetPanel, SidePanel } from './lazy-parts.ts';
@@ -41,12 +43,19 @@ export function Phone() {
   const maxHeight = useDock(phoneDockHeight);
   const hasLesson = useHasLesson();
   const isReading = hasLesson && shown === 'lesson';
-  // While a lesson's text is open, the picture gets the room of the caption and of a terminal that the step does not need.
+  const isUp = useDock((state) => state.sheetUp);
+  const guide = useGuideRoom(isUp);
+  // While a lesson's text is open, it has the room of the caption and of a terminal that the step does not need.
   const needsTerminal = useDock((state) => !state.isFolded) || !isReading;
-  const needsCaption = useStories((state) => state.stepByStep) || !(isReading || (hasLesson && terminalOpen));
+  const needsCaption = useStories((state) => state.stepByStep) || !(hasLesson && isUp);
+  const [room, { height: resting }] = useElementSize<HTMLDivElement>('border');
+  const [panels, { height }] = useElementSize<HTMLDivElement>('border');
+  const covered = Math.max(0, height - resting);
+  useSelectionInSight(shown === 'inspector' ? covered : 0);
   return (
     <div
       data-reading={needsCaption ? undefined : ''}
+      style={{ '--covered': `${covered}px` } as CSSProperties}
       className="group/page flex h-dvh flex-col overflow-hidden scrolling:relative scrolling:h-auto scrolling:flex-none"
     >
       <ErrorBoundary>
@@ -60,31 +69,61 @@ export function Phone() {
           <ViewOrComparison />
         </ErrorBoundary>
       </main>
-      <Sheet shown={shown} isReading={isReading} isAlone={isAlone} isAboveTerminal={needsTerminal} />
-      {/* An open question needs the time bar's room for its answers. */}
-      <div data-control="cluster" className="flex-none">
-        <div className="group-has-data-asking/page:hidden">
-          <ErrorBoundary>
-            <TimeBar phone />
-          </ErrorBoundary>
-        </div>
+      <div ref={room} className={`relative flex-none scrolling:h-auto ${ROOM[guide]}`}>
         <div
-          hidden={!needsTerminal}
-          className={`overflow-hidden rounded-t-area ${!terminalOpen ? 'h-12' : tab === 'browser' ? 'h-[50dvh] scrolling:h-80' : 'h-[40dvh] scrolling:h-60'}`}
-          style={{ maxHeight }}
+          ref={panels}
+          className="absolute inset-x-0 bottom-0 z-20 flex min-h-full flex-col justify-end scrolling:static"
         >
-          <ErrorBoundary>
-            <TerminalPanel folded={!terminalOpen} onFold={foldPhoneTerminal} />
-          </ErrorBoundary>
+          <Sheet shown={shown} isReading={isReading} isAlone={isAlone} isAboveTerminal={needsTerminal} />
+          {/* An open question needs the time bar's room for its answers. */}
+          <div data-control="cluster" className="flex-none bg-stage">
+            <div className="group-has-data-asking/page:hidden">
+              <ErrorBoundary>
+                <TimeBar phone />
+              </ErrorBoundary>
+            </div>
+            <div
+              hidden={!needsTerminal}
+              className={`overflow-hidden rounded-t-area ${!terminalOpen ? 'h-12' : tab === 'browser' ? 'h-[50dvh] scrolling:h-80' : 'h-[40dvh] scrolling:h-60'}`}
+              style={{ maxHeight }}
+            >
+              <ErrorBoundary>
+                <TerminalPanel folded={!terminalOpen} onFold={foldPhoneTerminal} />
+              </ErrorBoundary>
+            </div>
+          </div>
         </div>
       </div>
     </div>
   );
 }
 
+/** The height that the stage leaves free: for the time bar and the terminal's bar, and for a guide as on a wide window. */
+const ROOM = {
+  none: 'h-24',
+  bar: 'h-[141px]',
+  text: 'h-[calc(44dvh+3rem)]',
+  comparison: 'h-[calc(28dvh+6rem)]',
+} as const;
+
+/** The button that collapses a lesson is a phone's divider. */
+function useGuideRoom(isUp: boolean): keyof typeof ROOM {
+  const hasLesson = useHasLessonColumn();
+  const isComparing = useComparison((state) => state.active !== null);
+  return hasLesson ? (isUp ? 'text' : 'bar') : isComparing ? 'comparison' : 'none';
+}
+
+/** Scrolls the selected object out from under the inspector. The stage's scroll padding says how far that is. */
+function useSelectionInSight(covered: number): void {
+  const selection = useCluster((state) => state.selection);
+  useEffect(() => {
+    if (selection && covered > 0) objectElements().get(selection)?.element.scrollIntoView({ block: 'nearest' });
+  }, [selection, covered]);
+}
+
 type SheetContent = Exclude<DockState['sheet'], 'terminal'>;
 
-/** Returns the panel below the picture. A lesson that is collapsed leaves only its bar. */
+/** Returns the panel above the time bar. A lesson that is collapsed leaves only its bar. */
 function useSheet(isCovered: boolean): SheetContent | undefined {
   const wanted = useDock((state) => state.sheet);
   const historyOpen = useSidePanel((state) => state.historyOpen);
@@ -108,7 +147,7 @@ interface SheetProps {
   isAboveTerminal: boolean;
 }
 
-/** The panel below the picture: the inspector, the lesson or the comparison. Its handle makes it taller. */
+/** The panel above the time bar: the inspector, the lesson or the comparison. Its handle makes it taller. */
 function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
   const isUp = useDock((state) => state.sheetUp);
   const hasLesson = useHasLessonColumn();
@@ -123,10 +162,15 @@ function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
       )}
     </Suspense>
   );
-  if (!shown) return <aside aria-label={t`Guide`}>{lessonBar}</aside>;
+  if (!shown)
+    return (
+      <aside aria-label={t`Guide`} className="bg-stage">
+        {lessonBar}
+      </aside>
+    );
   // The terminal's bar takes its room from the text, or the picture would lose its lowest ports.
   const share = isAboveTerminal ? 'max-h-[calc(44dvh-3rem)]' : 'max-h-[44dvh]';
-  const readingHeight = isAlone ? 'fixed inset-0 top-11 z-10' : `${share} has-data-asking:max-h-[76dvh]`;
+  const readingHeight = isAlone ? 'fixed inset-0 top-11 z-10' : `grow ${share} has-data-asking:max-h-[76dvh]`;
   return (
     <aside
       aria-label={shown === 'inspector' ? t`Inspector` : t`Guide`}

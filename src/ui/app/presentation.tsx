@@ -13,11 +13,11 @@ import { HistoryButton, Scrubber } from '../features/timeline/scrubber.tsx';
 import { Track } from '../features/timeline/track.tsx';
 import { useHasSheet, useIsPresenting } from '../state/activity/activity.ts';
 import { useCapability } from '../state/capabilities.ts';
+import { lowerForPicture } from '../state/dock.ts';
 import { useDrawings } from '../state/drawings.ts';
 import { useGuide } from '../state/guide.ts';
 import { useHiddenParts } from '../state/hidden-parts.ts';
-import { useWindowHeight, useZoom } from '../state/hooks.ts';
-import { useProjectedTerminal } from '../state/projected-terminal.ts';
+import { useZoom } from '../state/hooks.ts';
 import { changeSettings } from '../state/settings.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { useStories } from '../state/stories.ts';
@@ -32,24 +32,17 @@ const LAYOUT = { width: 960, height: 540 } as const;
 const TALK_LAYOUT = { width: 716, height: 520 } as const;
 /** A lab sheet stands beside the picture, in a column of 380 px. */
 const SHEET_LAYOUT = { width: 1120, height: 540 } as const;
-/** Long output shrinks the picture once the rest of the page has less than this height in its layout. */
-const LEAST_HEIGHT = { withTime: 460, withoutTime: 390 } as const;
-const LEAST_ZOOM = 0.85;
 
 export function Presentation() {
   const stage = useGuide((state) => state.stage);
   const hasSheet = useHasSheet();
   const scale = useZoom(stage ? TALK_LAYOUT : hasSheet ? SHEET_LAYOUT : LAYOUT);
   const zoom = stage ? 1 : scale;
-  const outputHeight = useProjectedTerminal(({ height }) => height);
-  const room = useWindowHeight() - outputHeight;
   const isPresenting = useIsPresenting();
   const hidesViews = useHiddenParts(({ hidden }) => hidden.includes('views')) || stage === 'slide';
   const hidesTime = useHiddenParts(({ hidden }) => hidden.includes('history')) || stage === 'slide';
   const showsHistory = useSidePanel((state) => state.historyOpen) && !hidesTime;
   const drawsRequests = useDrawings(({ requests }) => requests !== undefined) && stage === 'scene';
-  const leastHeight = LEAST_HEIGHT[hidesTime && !drawsRequests ? 'withoutTime' : 'withTime'];
-  const pictureZoom = Math.max(LEAST_ZOOM, Math.min(scale, room / leastHeight));
   useOverlayZoom(scale);
   useStoriesByClicker(stage === null && !hasSheet);
   return (
@@ -92,7 +85,7 @@ export function Presentation() {
         )}
         {/* An export draws this area. The terminal is not zoomed, because xterm would misplace the pointer. */}
         <div data-view-area className="flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
-          <main className="flex min-h-0 min-w-0 flex-1" style={{ zoom: pictureZoom }}>
+          <main className="flex min-h-0 min-w-0 flex-1" style={{ zoom: scale }} onPointerUpCapture={lowerForPicture}>
             <ErrorBoundary resetKey={stage}>
               <ViewArea />
             </ErrorBoundary>
@@ -112,7 +105,7 @@ export function Presentation() {
           <aside
             aria-label={t`Inspector`}
             style={{ zoom }}
-            className={`${floatingCard} absolute top-16 right-3 bottom-1 z-20 flex w-75 flex-col overflow-hidden`}
+            className={`${floatingCard} absolute top-16 right-3 z-20 flex max-h-[calc(100%-68px)] w-75 flex-col overflow-hidden [&_.contain-strict]:contain-content`}
           >
             <Suspense>
               <ErrorBoundary>
@@ -135,7 +128,7 @@ export function Presentation() {
   );
 }
 
-/** Menus, popovers and tooltips are rendered outside the zoomed parts, and read their zoom from the root. */
+/** Dialogs, menus, popovers and tooltips are rendered outside the zoomed parts, and read their zoom from the root. */
 function useOverlayZoom(zoom: number): void {
   useEffect(() => {
     const { style } = document.documentElement;

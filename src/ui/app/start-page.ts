@@ -10,7 +10,7 @@ import { isAutosaved } from '../state/activity/first-record.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { onNewSession, useCluster } from '../state/cluster-store.ts';
 import { openDialog } from '../state/dialog.ts';
-import { lowerForStory, setTerminalHost, yieldToRequest } from '../state/dock.ts';
+import { forgetCluster, lowerForStory, yieldToRequest } from '../state/dock.ts';
 import { deferFirstCluster } from '../state/first-cluster.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { isFollowing } from '../state/followed.ts';
@@ -51,7 +51,7 @@ export function startPage(): void {
     forgetTerminals();
     forgetEditors();
     forgetPreviews();
-    setTerminalHost(null);
+    forgetCluster();
   });
   if (!isComparisonFrame()) startFollowingLiveHost();
   if (scenarioFailure) openDialog('starts', scenarioFailure);

@@ -119,7 +119,7 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
             </ErrorBoundary>
           )}
         </Suspense>
-        <div className="min-h-0 min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
+        <div className="min-h-0 min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none] phone:scroll-pb-(--covered)">
           <div
             id="stage"
             role="tabpanel"
@@ -142,6 +142,8 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
             <ViewOverlays />
             <canvas ref={over} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
           </div>
+          {/* A phone's panels cover whole nodes, so the stage can be scrolled out from under them. */}
+          <div className="h-(--covered) desktop:hidden" />
           <ScrollCue />
         </div>
         {hasCuts && <CutStrip />}

@@ -1,10 +1,11 @@
 /**
- * The terminal with its tabs, and the panel that a phone shows below the picture. The dock rests at a height that only the
+ * The terminal with its tabs, and the panel that a phone shows over the picture. The dock rests at a height that only the
  * window, the divider and a lesson's step decide. A listing, the Editor and the Browser raise it over the stage.
  */
 
 import { create } from 'zustand';
 import { isPhoneNow, SCROLLING, WIDE } from './breakpoints.ts';
+import { useProjectedTerminal } from './projected-terminal.ts';
 import { readSetting, writeSetting } from './settings.ts';
 
 export type DockTab = 'terminal' | 'editor' | 'browser';
@@ -23,10 +24,12 @@ export interface DockState {
   /** Null outside a lesson. */
   step: StepDock | null;
   isRaised: boolean;
-  /** The most rows that a command has taken with its output since the dock was lowered. Infinite if the user has raised it. */
+  /** The rows of the latest listing, with its command and the next prompt. Infinite if the user has raised the dock. */
   outputRows: number | null;
   /** Counts the times that the dock was lowered. Output from before then does not raise it again. */
   lowerings: number;
+  /** The end of a command whose output must not raise the dock. */
+  keptLowUntil: Promise<unknown> | null;
   /** A lesson's step has no use for the terminal, so only the tabs are shown. */
   isFolded: boolean;
   /** A followed request must be in sight, until it ends or the user asks for a tab. The other fields keep what comes back then. */
@@ -47,6 +50,7 @@ const store = create<DockState>()(() => ({
   isRaised: false,
   outputRows: null,
   lowerings: 0,
+  keptLowUntil: null,
   isFolded: false,
   isYielding: false,
   terminalHost: null,
@@ -70,8 +74,8 @@ export const isDockRaised = ({ isRaised, tab, step, isFolded, isYielding }: Dock
 export const isDockFolded = ({ tab, step, isFolded, isYielding }: DockState): boolean =>
   isFolded || (isYielding && tab !== 'terminal' && !hasRoomForTab(step));
 
-/** The rows that a lesson's step gives the Browser, unless it names its own. */
-export const BROWSER_ROWS = 12;
+/** In this many rows, the Browser need not rise over the stage. */
+const BROWSER_ROWS = 12;
 
 const hasRoomForTab = (step: StepDock | null): boolean => (step?.rows ?? 0) >= BROWSER_ROWS;
 
@@ -98,11 +102,37 @@ export function lowerDock(): void {
   if (isDockRaised(get())) set({ tab: 'terminal' });
 }
 
-/** Raises the terminal if a command's output and the next prompt need more rows than it has. `needed` counts the command too. */
-export function noteOutputRows(needed: number, available: number): void {
-  const { step, isRaised, outputRows } = get();
-  if (step?.holdsRows || needed <= (outputRows ?? 0)) return;
-  set({ outputRows: needed, isRaised: isRaised || needed - 1 > available });
+/** A click or a gesture on the picture lowers the terminal. One in a menu or a list over it does not. */
+export function lowerForPicture({ target }: { target: EventTarget }): void {
+  const isOpen = get().isRaised || useProjectedTerminal.getState().isShown;
+  if (isOpen && target instanceof Element && target.closest('#stage')) lowerTerminal();
+}
+
+/**
+ * Gives the terminal the rows that a command needs with its output and the next prompt, if it has fewer at rest. A lesson's step may
+ * ask to compare two listings, so there it keeps the rows of the longest.
+ */
+export function noteOutputRows(needed: number, resting: number): void {
+  const { step, outputRows, keptLowUntil } = get();
+  const least = step || outputRows === Number.POSITIVE_INFINITY ? (outputRows ?? 0) : 0;
+  if (step?.holdsRows || keptLowUntil) return;
+  // The command itself may scroll out.
+  if (needed - 1 > resting) set({ outputRows: Math.max(needed, least), isRaised: true });
+}
+
+/** No output raises the terminal until `end`, and a terminal that is raised sinks. */
+export function keepLowUntil(end: Promise<unknown>): void {
+  lowerTerminal();
+  set({ keptLowUntil: end });
+  void end.then(() => {
+    if (get().keptLowUntil !== end) return;
+    set(({ lowerings }) => ({ keptLowUntil: null, lowerings: lowerings + 1 }));
+  });
+}
+
+/** The command that was to keep the terminal low never ends once its cluster is gone. */
+export function forgetCluster(): void {
+  set({ terminalHost: null, keptLowUntil: null });
 }
 
 export function lowerForStory(): void {

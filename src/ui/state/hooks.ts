@@ -28,6 +28,10 @@ export function useWindowHeight(): number {
   return useSyncExternalStore(onResize, () => innerHeight);
 }
 
+export function useWindowWidth(): number {
+  return useSyncExternalStore(onResize, () => innerWidth);
+}
+
 /** Reads a fast-changing value at most every `intervalMs`, so that lists are not laid out for every snapshot. */
 export function useThrottled<Value>(
   subscribe: (listener: () => void) => () => void,

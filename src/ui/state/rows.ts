@@ -79,3 +79,13 @@ export function refName(snapshot: Snapshot | null, ref: ObjectRef): string {
   if (kind === 'container') return containerWithId(snapshot, id)?.container.name ?? id.slice(0, 12);
   return kind === 'node' ? (nodeWithId(snapshot, id)?.machine ?? id.slice(0, 12)) : id;
 }
+
+/** Returns the host that an object is on. */
+export function hostOfRef(snapshot: Snapshot, ref: ObjectRef): string | null {
+  const { kind, id } = splitRef(ref);
+  if (kind === 'machine') return id;
+  if (kind === 'task') return taskWithId(snapshot, id)?.machine ?? null;
+  if (kind === 'container') return containerWithId(snapshot, id)?.machine.name ?? null;
+  if (kind === 'node') return snapshot.nodes.find((node) => node.id === id)?.machine ?? null;
+  return null;
+}

@@ -21,8 +21,8 @@ interface Session {
   sink: TerminalSink | null;
   /** The most recent output, which is replayed into a new xterm. */
   history: string;
-  /** The position of that command in the history. */
-  unseenCommand?: number | undefined;
+  /** The position of that command in the history, and the dock's count of lowerings when it began. */
+  unseenCommand?: { at: number; lowerings: number } | undefined;
   columns: number;
   rows: number;
 }
@@ -43,7 +43,8 @@ export function startTerminals(): void {
   });
   onCommandRun((host) => {
     const session = sessions.get(host);
-    if (session && !session.sink) session.unseenCommand = session.history.length;
+    if (session && !session.sink)
+      session.unseenCommand = { at: session.history.length, lowerings: useDock.getState().lowerings };
   });
   document.addEventListener('swarmscope:focus-terminal', () => {
     focusWanted = true;
@@ -99,7 +100,10 @@ export function ensureSession(host: string): Session {
 export function attachSink(host: string, sink: TerminalSink): () => void {
   const session = ensureSession(host);
   session.sink = sink;
-  const { history, unseenCommand } = session;
+  const { history } = session;
+  // Output from before the dock was lowered must not raise it.
+  const unseenCommand =
+    session.unseenCommand?.lowerings === useDock.getState().lowerings ? session.unseenCommand.at : undefined;
   session.unseenCommand = undefined;
   if (history) sink.write(history.slice(0, unseenCommand));
   if (unseenCommand !== undefined) {

@@ -6,6 +6,7 @@ import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { requestOf } from '../../../stacks/docker-output/request-of.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { endOf } from '../../state/command-ends.ts';
+import { keepLowUntil } from '../../state/dock.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { call, loadScenario } from '../../state/worker-client.ts';
@@ -54,7 +55,9 @@ export async function openPlan(
 ): Promise<void> {
   await loadScenario(start, { clients: true });
   if (command) {
-    useFailureTest.setState({ deployment: endOf(start.hosts[0]!.name, command) });
+    const deployment = endOf(start.hosts[0]!.name, command);
+    useFailureTest.setState({ deployment });
+    keepLowUntil(deployment);
     typeCommand(start.hosts[0]!.name, command);
   }
   const { sessionNumber, setView } = useCluster.getState();

@@ -48,7 +48,7 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
       )}
       {inspected.kind === 'gone' ? (
         <>
-          <div className="max-h-[60%] flex-none overflow-y-auto px-4 pt-3 empty:hidden">
+          <div className="flex-none desktop:max-h-[30vh] overflow-y-auto px-4 pt-3 empty:hidden">
             <FindingList own={findingsAbout(inspected, findingsNow())} findings={findingsNow()} />
           </div>
           <EventList objects={objectsOf(inspected)} />

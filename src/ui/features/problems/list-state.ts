@@ -1,12 +1,20 @@
 /** Whether the problem list is open. Only the user opens and closes it. */
 import { create } from 'zustand';
 import { useCluster } from '../../state/cluster-store.ts';
+import type { Box } from '../../state/geometry.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 
 export const COUNT_ID = 'problem-count';
 export const LIST_ID = 'problem-list';
 
-const useList = create<{ isOpen: boolean }>()(() => ({ isOpen: false }));
+const useList = create<{ isOpen: boolean; box: Box | null }>()(() => ({ isOpen: false, box: null }));
+
+/** Returns where the open list was placed on the stage, so that the inspector can keep off it. */
+export const useListBox = (): Box | null => useList((state) => state.box);
+
+export function setListBox(box: Box | null): void {
+  useList.setState({ box });
+}
 
 /** An incident hides the list, because even "No problems" would be a claim about the cluster. */
 export function useIsListOpen(): boolean {

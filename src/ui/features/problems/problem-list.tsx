@@ -1,18 +1,31 @@
 /**
- * The problem list. It floats over the stage below its button, and stays open while the user works elsewhere.
+ * The problem list. It floats over the stage, away from what the worst findings are about, and stays open while the user works elsewhere.
  * Long lists are shown a page at a time, so that hundreds of findings cost no more than a few.
  */
 import { plural, t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
-import { type JSX, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import {
+  type JSX,
+  type KeyboardEvent,
+  type ReactNode,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
+import { subjectOf } from '../../../diagnosis/findings/finding-words.ts';
 import type { Finding, Severity } from '../../../protocol/finding.ts';
 import { FindingEntry } from '../../actions/finding-entry.tsx';
 import { Button } from '../../components/button.tsx';
 import { floatingCard } from '../../components/surfaces.ts';
+import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { findingsNow } from '../../state/findings.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { closeList, LIST_ID } from './list-state.ts';
+import { measureIn } from '../../views/canvas/objects/object-boxes.ts';
+import { usePanelPlace } from '../../views/panel-place.ts';
+import { closeList, LIST_ID, setListBox } from './list-state.ts';
 import { groupFindings, type ProblemGroup, SEVERITIES } from './problem-groups.ts';
 
 const REFRESH_MS = 200;
@@ -26,6 +39,18 @@ export default function ProblemList(): JSX.Element {
   const findings = useThrottled(useCluster.subscribe, findingsNow, REFRESH_MS);
   const groups = useMemo(() => groupFindings(findings), [findings]);
   const list = useRef<HTMLElement>(null);
+  const worst = groups.filter(({ severity }) => severity === groups[0]!.severity).slice(0, FIRST_GROUPS);
+  const place = usePanelPlace(
+    list,
+    worst.map(({ root }) => subjectOf(root)),
+  );
+  const isPhone = useIsPhone();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the place moves the box.
+  useLayoutEffect(() => {
+    const stage = document.getElementById('stage');
+    setListBox(stage && list.current && measureIn(stage)(list.current));
+    return () => setListBox(null);
+  }, [place]);
   useEffect(() => {
     // Other controls lie between the list and whatever has opened it. A menu that closes moves the focus itself, within a frame.
     const frame = requestAnimationFrame(() => setTimeout(() => list.current?.focus()));
@@ -38,7 +63,8 @@ export default function ProblemList(): JSX.Element {
       aria-label={t`Problem list`}
       tabIndex={-1}
       onKeyDown={closeOnEscape}
-      className={`absolute top-0 right-3 z-20 flex max-h-[max(160px,100%-var(--covered,0px)-4px)] flex-col overflow-hidden outline-none in-data-reading:hidden phone:left-3 phone:max-h-[max(60%,min(240px,100%-4px))] desktop:w-[max(360px,23%)] desktop:max-w-[max(264px,45%)] ${floatingCard}`}
+      style={isPhone ? undefined : place}
+      className={`absolute top-0 z-20 flex max-h-[max(160px,100%-var(--covered,0px)-4px)] flex-col overflow-hidden outline-none in-data-reading:hidden phone:inset-x-3 phone:max-h-[max(60%,min(240px,100%-4px))] desktop:w-90 desktop:max-w-[max(264px,45%)] ${floatingCard}`}
     >
       <Button
         variant="quiet"
@@ -99,7 +125,7 @@ function Section({ title, groups, findings }: SectionProps): JSX.Element | null 
 function Effects({ effects, findings }: Record<'effects' | 'findings', readonly Finding[]>): JSX.Element {
   return (
     <div className="mt-2 border-l-2 border-line pl-2.5">
-      <p aria-hidden="true" className="text-caption text-t3">{t`As a result`}</p>
+      <p aria-hidden="true" className="text-small text-t3">{t`As a result`}</p>
       <PagedList name={t`As a result`} items={effects} first={FIRST_EFFECTS} className="space-y-2">
         {(effect) => (
           <li key={effect.id} tabIndex={-1}>

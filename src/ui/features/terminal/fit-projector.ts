@@ -4,9 +4,11 @@
  */
 import { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
+import { useDock } from '../../state/dock.ts';
 import { projectedTypeSize, useProjectedTerminal } from '../../state/projected-terminal.ts';
 import { useTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { throttled } from '../../state/throttle.ts';
+import { onCommandRun } from '../../state/worker-client.ts';
 import type { TableFit } from './fit-tables.ts';
 import { type Excerpt, lastCommands } from './last-commands.ts';
 
@@ -14,6 +16,8 @@ const MAX_WINDOW_SHARE = 0.42;
 /** A table that does not fit at this share of the chosen type size scrolls. */
 const LEAST_TYPE_SHARE = 0.65;
 const REFIT_MS = 60;
+/** A terminal that has been lowered shows this many of its last rows. */
+const LOWERED_ROWS = 2;
 
 export function fitProjector(terminal: Terminal, element: HTMLElement, host: string): TableFit {
   const addon = new FitAddon();
@@ -22,12 +26,20 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
   const screen = inner.querySelector<HTMLElement>('.xterm-screen')!;
   Object.assign(element.style, { overflowY: 'auto', scrollbarWidth: 'none', maxHeight: '100%', height: '0' });
 
+  let lowerings = useDock.getState().lowerings;
+  const stopCounting = onCommandRun(() => {
+    lowerings = useDock.getState().lowerings;
+  });
+
   const excerpt = (): Excerpt => {
     const { isTyping, stepHosts } = useProjectedTerminal.getState();
     const count = stepHosts?.filter((one) => one === host).length ?? 1;
     const { active } = terminal.buffer;
     if (active.type === 'alternate') return { start: 0, end: terminal.rows, tableColumns: 0 };
-    return lastCommands(active, count, isTyping);
+    const whole = lastCommands(active, count, isTyping);
+    // A scene's step talks about its output, so that stays.
+    const isLowered = stepHosts === null && lowerings !== useDock.getState().lowerings;
+    return isLowered ? { ...whole, start: Math.max(whole.start, whole.end - LOWERED_ROWS) } : whole;
   };
 
   /** Trying sizes is slow, so it is repeated only when one of its inputs has changed. */
@@ -73,12 +85,12 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
   const resizes = new ResizeObserver(fitSoon);
   resizes.observe(screen);
   addEventListener('resize', fitSoon);
-  const unsubscribe = useProjectedTerminal.subscribe(fitSoon);
+  const subscriptions = [useProjectedTerminal.subscribe(fitSoon), useDock.subscribe(fitSoon), stopCounting];
   return {
     fit,
     write: (data) => terminal.write(data),
     stop: () => {
-      unsubscribe();
+      for (const unsubscribe of subscriptions) unsubscribe();
       resizes.disconnect();
       removeEventListener('resize', fitSoon);
       fitSoon.cancel();

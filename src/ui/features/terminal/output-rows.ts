@@ -1,6 +1,6 @@
 /** Tells the dock how many rows the latest command takes, with its output and the next prompt. */
 import type { IMarker, Terminal } from '@xterm/xterm';
-import { noteOutputRows, useDock } from '../../state/dock.ts';
+import { isDockRaised, noteOutputRows, useDock } from '../../state/dock.ts';
 import { isRunningScript, onCommandRun } from '../../state/worker-client.ts';
 
 /** The rows for a program that takes the whole screen, such as `watch`. */
@@ -15,6 +15,15 @@ export function reportOutputRows(terminal: Terminal, host: string): { markComman
   let command: IMarker | undefined;
   let lowerings = useDock.getState().lowerings;
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let restingRows = 0;
+  /** The most rows that the command has taken. A progress display moves the cursor up again. */
+  let most = 0;
+  const note = (rows: number): void => {
+    if (!isDockRaised(useDock.getState())) restingRows = terminal.rows;
+    if (rows <= most) return;
+    most = rows;
+    noteOutputRows(rows, restingRows);
+  };
   const forget = (): void => {
     command?.dispose();
     command = undefined;
@@ -23,7 +32,7 @@ export function reportOutputRows(terminal: Terminal, host: string): { markComman
     timer = undefined;
     if (!command || lowerings !== useDock.getState().lowerings) return;
     const { type, baseY, cursorY } = terminal.buffer.active;
-    noteOutputRows(type === 'alternate' ? FULL_SCREEN : baseY + cursorY - command.line + 1, terminal.rows);
+    note(type === 'alternate' ? FULL_SCREEN : baseY + cursorY - command.line + 1);
   };
   terminal.onWriteParsed(() => {
     timer ??= setTimeout(report, STORY_LAG_MS);
@@ -39,9 +48,10 @@ export function reportOutputRows(terminal: Terminal, host: string): { markComman
     report();
     forget();
     lowerings = useDock.getState().lowerings;
+    most = 0;
     if (on !== host) return;
     markCommand();
-    if (FITS_ITSELF.test(line) && !isRunningScript()) noteOutputRows(FULL_SCREEN, terminal.rows);
+    if (FITS_ITSELF.test(line) && !isRunningScript()) note(FULL_SCREEN);
   });
   const stop = (): void => {
     stopMarking();

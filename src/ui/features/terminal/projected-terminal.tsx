@@ -1,4 +1,4 @@
-/** The terminal in front of a class. It is as tall as the latest output, and has a prompt and tabs only while the speaker types. */
+/** The terminal in front of a class. It rises over the stage for the latest output, and has a prompt and tabs only while the speaker types. */
 import { t } from '@lingui/core/macro';
 import { AArrowDown, AArrowUp } from 'lucide-react';
 import { type JSX, useEffect, useLayoutEffect, useState } from 'react';
@@ -11,7 +11,7 @@ import { TerminalPanel } from './terminal-panel.tsx';
 
 const TABS_HEIGHT = 32;
 const PADDING = 4;
-/** Two rows are kept free, so that the picture holds still for most commands. */
+/** It rests at two rows, in which most commands cover nothing. */
 const RESERVED_EMS = 2.7;
 
 export function ProjectedTerminal(): JSX.Element {
@@ -23,13 +23,15 @@ export function ProjectedTerminal(): JSX.Element {
     closeTab();
     return () => useProjectedTerminal.setState({ isShown: false, isTyping: false, height: 0 });
   }, []);
-  const rows = Math.max(useSlowToShrink(height, isTyping), Math.ceil(RESERVED_EMS * projectedTypeSize()));
+  const resting = Math.ceil(RESERVED_EMS * projectedTypeSize()) + PADDING;
+  const rows = Math.max(useSlowToShrink(height, isTyping) + PADDING, resting);
   const isOpen = isTyping || hasOtherTab;
+  const shown = hasOtherTab ? windowHeight * 0.45 : rows + (isOpen ? TABS_HEIGHT : 0);
   return (
     <div
       onFocusCapture={() => useProjectedTerminal.setState({ isTyping: true })}
-      className={`flex-none ${isOpen || height > 0 ? '' : 'opacity-0'}`}
-      style={{ height: hasOtherTab ? windowHeight * 0.45 : rows + PADDING + (isOpen ? TABS_HEIGHT : 0) }}
+      className={`relative z-10 flex-none ${isOpen || height > 0 ? '' : 'opacity-0'}`}
+      style={{ height: shown, marginTop: resting - shown }}
     >
       <TerminalPanel isProjected hidesTabs={!isOpen} heightButton={<Controls />} />
     </div>

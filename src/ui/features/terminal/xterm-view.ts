@@ -8,6 +8,7 @@ import { Terminal } from '@xterm/xterm';
 import { themeOf } from '../../look/terminal-theme.ts';
 import '@xterm/xterm/css/xterm.css';
 import type { ObjectRef } from '../../../protocol/events.ts';
+import { isPageKeyInTerminal } from '../../actions/keyboard.ts';
 import { fontMono } from '../../look/palette.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { lowerTerminal, useDock } from '../../state/dock.ts';
@@ -109,6 +110,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
  */
 function keepForTerminal(event: KeyboardEvent, terminal: Terminal): boolean {
   if (event.type !== 'keydown') return true;
+  if (isPageKeyInTerminal(event)) return false;
   if (event.key === 'Escape' && event.shiftKey) {
     document.getElementById('terminal-tabs')?.querySelector('button')?.focus();
     return false;

@@ -43,7 +43,7 @@ export function History({ canCompare }: { canCompare: boolean }): JSX.Element {
           <EventList text={text} />
         </>
       )}
-      <div className="flex-none overflow-y-auto border-t border-line px-4 py-1.5 text-small desktop:max-h-[35%]">
+      <div className="flex-none overflow-y-auto border-t border-line px-4 py-1.5 text-small desktop:max-h-[18vh]">
         <BranchList canCompare={canCompare} />
         <BookmarkList />
       </div>

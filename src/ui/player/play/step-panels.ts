@@ -3,7 +3,7 @@
 import { asksForHistory } from '../../../course/format/lesson.ts';
 import { useAskedPanels } from '../../state/asked-panels.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
-import { arrangeForStep, BROWSER_ROWS, setTerminalHost } from '../../state/dock.ts';
+import { arrangeForStep, setTerminalHost } from '../../state/dock.ts';
 import { useRaftPanel } from '../../state/raft-panel.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
 import type { StepSettings } from './step-settings.ts';
@@ -15,7 +15,7 @@ export function openStepPanels({ panels, host, rows }: StepSettings): void {
   const isPhone = isPhoneNow();
   const opensBrowser = hasBrowser && !isPhone;
   arrangeForStep(
-    { rows: opensBrowser ? Math.max(rows ?? 0, BROWSER_ROWS) : rows, holdsRows: rows !== null && !isPhone },
+    { rows, holdsRows: rows !== null && !isPhone },
     {
       tab: opensBrowser ? 'browser' : 'terminal',
       sideBySide: hasTerminal && hasBrowser,
