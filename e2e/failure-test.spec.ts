@@ -44,6 +44,11 @@ test('a failure leads to its line, and the edited file is tested again', async (
   await expect(panel.getByText('The leader, node1, fails')).toBeVisible();
   await expect(panel.getByRole('table', { name: 'What was tested' }).getByRole('rowheader')).toHaveText(['api', 'db']);
   await expect(page.locator('[data-test-mark]')).toHaveCount(2);
+  const { x, width } = (await panel.boundingBox())!;
+  for (const mark of await page.locator('[data-test-mark]').all()) {
+    const box = (await mark.boundingBox())!;
+    expect(box.x > x + width || box.x + box.width < x, 'the panel leaves the marks in sight').toBe(true);
+  }
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);

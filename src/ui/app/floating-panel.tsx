@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, Suspense, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { ObjectRef } from '../../protocol/events.ts';
+import type { FailureReport } from '../../protocol/failure-test.ts';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { Splitter } from '../components/splitter.tsx';
 import { floatingCard } from '../components/surfaces.ts';
@@ -24,7 +25,8 @@ export function FloatingPanel(): JSX.Element {
   const isTesting = useFailureTest((state) => state.isOpen);
   const width = useSidePanel((state) => state.inspectorWidth) ?? (isTesting || innerWidth >= 1800 ? WIDE : LEAST_WIDTH);
   const panel = useRef<HTMLElement>(null);
-  const subjects = useCluster(useShallow((state) => subjectsOf(state, isTesting)));
+  const report = useFailureTest(({ isOpen, result }) => (isOpen ? result?.report : undefined));
+  const subjects = useCluster(useShallow((state) => subjectsOf(state, report)));
   const place = usePanelPlace(panel, subjects, useListBox());
   const isLeft = 'left' in place;
   return (
@@ -57,9 +59,12 @@ export function FloatingPanel(): JSX.Element {
   );
 }
 
-/** The failure test is about the nodes that the experiment on show has killed or disconnected. */
-function subjectsOf({ selection, isInspecting, snapshot }: ClusterState, isTesting: boolean): ObjectRef[] {
+/** The failure test is about the nodes that an experiment has taken out, or else about the services with which it found problems. */
+function subjectsOf({ selection, isInspecting, snapshot, view }: ClusterState, report?: FailureReport): ObjectRef[] {
   if (selection && isInspecting) return [selection];
-  const lost = isTesting ? (snapshot?.machines.filter(({ power, cable }) => !power || !cable) ?? []) : [];
-  return lost.map(({ name }): ObjectRef => `machine:${name}`);
+  if (!report || !snapshot) return [];
+  const lost = view === 'cluster' ? snapshot.machines.filter(({ power, cable }) => !power || !cable) : [];
+  if (lost.length > 0) return lost.map(({ name }): ObjectRef => `machine:${name}`);
+  const affected = report.problems.flatMap(({ cases }) => cases.map(({ service }) => service));
+  return snapshot.services.flatMap(({ id, name }): ObjectRef[] => (affected.includes(name) ? [`service:${id}`] : []));
 }
