@@ -122,7 +122,6 @@ test('the private values of a folder leave the page only on request @long', asyn
   expect(await download('Download as a file')).toMatch(/^(?!.*UNUSED).*PRIVATE-db/);
   await page.keyboard.press('Escape');
 
-  await page.getByRole('button', { name: 'More room for the picture' }).click();
   await page.getByRole('button', { name: 'Failure test' }).click();
   await page.getByRole('button', { name: 'Export', exact: true }).click();
   expect(await download('JUnit XML', 'menuitem')).toContain('The variable API_KEY is &quot;***&quot;');

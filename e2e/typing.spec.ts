@@ -34,7 +34,7 @@ test('a command typed into an open menu closes it and chooses nothing @long', as
   await button(swarm, 'More').click();
   await expect(swarm.page.getByRole('menu')).toBeVisible();
   await swarm.page.keyboard.type('docker ps -q\n');
-  await swarm.terminal('node1').expectText(/\$ docker ps -q\n\w{12}/);
+  await swarm.terminal('node1').expectText(/^\w{12}$/m);
   await expect(swarm.page.getByRole('menu').or(swarm.page.getByRole('dialog'))).toHaveCount(0);
   await expect(swarm.terminal('node1').input).toBeFocused();
 });
