@@ -20,7 +20,19 @@ const mayImport = {
   scripting: ['diagnosis', 'content', 'docker', 'lib', 'protocol'],
   worker: ['course', 'stacks', 'sandbox', ...belowSandbox],
   node: ['scripting', 'worker', 'course', 'stacks', 'sandbox', ...belowSandbox],
-  ui: ['scripting', 'worker', 'sandbox/saved', 'course', 'stacks', 'diagnosis', 'content', 'docker', 'lib', 'protocol'],
+  ui: [
+    'scripting',
+    'worker',
+    'sandbox/saved',
+    'images/kinds',
+    'course',
+    'stacks',
+    'diagnosis',
+    'content',
+    'docker',
+    'lib',
+    'protocol',
+  ],
 };
 
 /** The layers of `src/engine`, from the bottom. A layer imports only from those before it. */
@@ -122,10 +134,10 @@ module.exports = {
       to: { path: '^src/ui/features/', pathNot: '^src/ui/features/$1/' },
     },
     {
-      name: 'views-share-only-the-canvas',
+      name: 'views-share-only-canvas-and-parts',
       severity: 'error',
       from: { path: '^src/ui/views/([^/]+)/' },
-      to: { path: '^src/ui/views/', pathNot: '^src/ui/views/($1|canvas)/' },
+      to: { path: '^src/ui/views/', pathNot: '^src/ui/views/($1|canvas|parts)/' },
     },
     {
       name: 'ui-runs-no-simulation',

@@ -5,13 +5,13 @@ import { type SwarmPage, test } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-/** Asserts that no card and no task changes its place from just after the action until `seconds` later. */
+/** Asserts that no card changes its place from just after the action until `seconds` later. */
 async function expectStill(swarm: SwarmPage, seconds: number): Promise<void> {
   const places = new Map<string, Set<string>>();
   await swarm.advance(0.1);
   for (let passed = 0; passed < seconds; passed += 1.5) {
     await swarm.painted();
-    const found = await swarm.stage.locator('[data-node], [data-node] [data-tile]').evaluateAll((all) =>
+    const found = await swarm.stage.locator('[data-node]').evaluateAll((all) =>
       all.map((one): [string, string] => {
         const { x, y, width, height } = one.getBoundingClientRect();
         return [one.getAttribute('data-ref')!, [x, y, width, height].join()];
@@ -20,7 +20,7 @@ async function expectStill(swarm: SwarmPage, seconds: number): Promise<void> {
     for (const [ref, place] of found) places.set(ref, (places.get(ref) ?? new Set<string>()).add(place));
     await swarm.advance(1.5);
   }
-  expect(places.size).toBeGreaterThan(4);
+  expect(places.size).toBe((await swarm.snapshot()).machines.length);
   expect([...places].filter(([, seen]) => seen.size > 1)).toEqual([]);
 }
 

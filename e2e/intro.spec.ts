@@ -80,7 +80,7 @@ for (const size of [phoneSize, { width: 911, height: 433 }])
     };
     await expectInSight('[data-node]', 5);
     await lesson.next.click();
-    await expectInSight('.overview-tile', 6);
+    await expectInSight('[data-tile]', 6);
     await expectInSight('[data-ref^="service:"]', 1);
     await lesson.next.click();
     await lesson.button('Start a new container').click();
@@ -95,7 +95,10 @@ for (const size of [phoneSize, { width: 911, height: 433 }])
 test('on a phone, nothing covers the Raft title or the ports @long', async ({ swarm }) => {
   test.slow();
   const lesson = new LessonColumn(swarm);
-  const boxOf = async (locator: Locator) => (await locator.boundingBox())!;
+  const boxOf = async (locator: Locator) => {
+    await expect(locator).toBeVisible();
+    return (await locator.boundingBox())!;
+  };
   await swarm.page.setViewportSize(phoneSize);
   await lesson.open('ten-minutes');
   const solveUntil = async (step: number): Promise<void> => {

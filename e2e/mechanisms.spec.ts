@@ -25,7 +25,7 @@ test('a dead worker misses heartbeats, and the leader sends a new task to the no
   await expect(swarm.drawn('slot', '[data-state="empty"]')).toHaveAttribute('data-slot', String(slot));
 
   const assignment = swarm.drawn('assignment', '[data-flight]');
-  await swarm.nextUntilDrawn(swarm.stage.getByText(new RegExp(`The scheduler picks node. for web.${slot}`)));
+  await swarm.nextUntilDrawn(swarm.drawn('ranking', '[data-verdict="chosen"]').filter({ hasText: `web.${slot}` }));
   const decidedAt = (await swarm.snapshot()).now / 1e6;
   await swarm.nextUntilDrawn(assignment);
   const { machine } = (await swarm.snapshot()).tasks.find((task) => task.slot === slot && !task.successor);
@@ -52,8 +52,7 @@ test('a new task never slides out of the node that lost the old one @long', asyn
   const distances = await page.evaluateHandle(() => {
     const [seen, { animate }] = [[], Element.prototype];
     Element.prototype.animate = function (frames, timing) {
-      if (this.matches('.overview-card > .overview-tile'))
-        seen.push(Math.abs(Number.parseFloat(frames.translate?.[0] ?? '0')));
+      if (this.matches('.node > .task')) seen.push(Math.abs(Number.parseFloat(frames.translate?.[0] ?? '0')));
       return animate.call(this, frames, timing);
     };
     return seen;
@@ -105,9 +104,10 @@ test('with reduced motion, a drain shows its stop order, and a Pending task each
   await swarm.run('node1', 'docker service create -d --name db --constraint node.labels.disk==ssd redis');
   await swarm.advance(1);
   await expect(swarm.drawn('ranking', '[data-verdict="rejected"]')).toHaveText([
-    ...Array(4).fill('db.1: fails disk==ssd'),
-    'db.1: Drain',
+    ...Array(4).fill('fails disk==ssd'),
+    'Drain',
   ]);
+  await expect(swarm.stage.getByRole('group', { name: '1 task without a node' })).toContainText('db.1');
 });
 
 test('an incident draws no sessions, and claims nothing about the Raft group @long', async ({ swarm }) => {

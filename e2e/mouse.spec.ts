@@ -96,7 +96,10 @@ test('a dragged task stays, its offer can be undone, and a cable disconnects its
   await page.locator('[data-cable=node4]').first().click();
   await choose(page, 'Disconnect');
   await expect(swarm.card('node4')).toContainText('Disconnected');
-  await page.locator('[data-cable=node4]').last().click();
+  await page
+    .locator('[data-cable=node4]')
+    .last()
+    .click({ position: { x: 12, y: 17 } });
   await choose(page, 'Reconnect');
   await swarm.terminal('node1').expectText('ip link set eth0 up');
   expect((await swarm.machine('node4')).cable).toBe(true);
@@ -108,7 +111,7 @@ test('marks name themselves on hover and focus @long', async ({ swarm }) => {
   const tooltip = page.getByRole('tooltip');
   const arc = page.getByRole('img', { name: /^Raft link/ });
   const box = (await arc.boundingBox())!;
-  await page.mouse.move(box.x + box.width - 4, box.y + box.height - 8);
+  await page.mouse.move(box.x + box.width / 2, box.y + 1);
   await expect(tooltip).toContainText('Raft');
   const clients = button(page, 'Clients: totals');
   const marks: [Locator, Locator, RegExp][] = [

@@ -29,16 +29,18 @@ async function stepUntil(swarm: SwarmPage, selector: string) {
   }
 }
 
-test('a followed vote hides the control plane and the Browser, and brings them back', async ({ swarm, page }) => {
+test('a followed vote fades the control plane and hides the Browser, and brings them back', async ({ swarm, page }) => {
   await send(swarm, 'voting-app', 'curl -d vote=a node2');
   await swarm.openBrowser();
   const browser = page.getByRole('region', { name: 'Browser window' });
   await followPaused(swarm);
   await expect(browser).toBeHidden();
-  await expect(swarm.stage.locator('[data-raft-link], [data-flight]')).toHaveCount(0);
+  await expect(swarm.stage.locator('[data-flight]')).toHaveCount(0);
+  const arcs = swarm.stage.locator('.overview-arcs');
+  await expect(arcs).not.toHaveCSS('opacity', '1');
 
   await stepUntil(swarm, '[data-followed-packet="send"]:has-text("redis.1")');
-  await expect(swarm.stage.locator('[data-highlight="involved"] b')).toHaveText([/vote|redis/, /vote|redis/]);
+  await expect(swarm.stage.locator('[data-highlight="subject"] b')).toHaveText([/vote|redis/, /vote|redis/]);
   await expect(swarm.stage.locator('.overview-network[data-involved]')).toHaveText('frontend');
   expect(await seriousFindings(swarm, '#stage')).toEqual([]);
   await packet(swarm).click();
@@ -47,7 +49,7 @@ test('a followed vote hides the control plane and the Browser, and brings them b
 
   await press(swarm, 'Back to now');
   await expect(browser).toBeVisible();
-  await expect(swarm.stage.locator('[data-raft-link]')).toHaveCount(2);
+  await expect(arcs).toHaveCSS('opacity', '1');
 });
 
 test("the shop's page has one label at rest, and a phone keeps its packet in sight @long", async ({ swarm, page }) => {

@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
-const picture = (swarm: SwarmPage) => swarm.stage.locator('[data-density]');
+const picture = (swarm: SwarmPage) => swarm.stage.locator('.overview');
 const button = (swarm: SwarmPage, name: string) => swarm.stage.getByRole('button', { name, exact: true });
 const flights = (swarm: SwarmPage, kind: string) => swarm.stage.locator(`[data-flight="${kind}"]`);
 
@@ -26,8 +26,10 @@ async function advanceToVoteRequest(swarm: SwarmPage) {
   await swarm.painted();
 }
 
-for (const start of ['first-swarm', 'voting-app', '7+0', '10x40']) {
-  test(`every name and button of ${start} is in sight at every size @long`, async ({ swarm }) => {
+for (const start of ['voting-app', '10x40']) {
+  test(`every node and task of ${start} has a Kill button, and real fonts fit at every size @long`, async ({
+    swarm,
+  }) => {
     await swarm.open(`./?start=${encodeURIComponent(start)}`);
     const { machines } = await swarm.snapshot();
     const names = [
@@ -42,37 +44,10 @@ for (const start of ['first-swarm', 'voting-app', '7+0', '10x40']) {
         .locator('[data-control="faults"]')
         .evaluateAll((all) => all.map((one) => one.ariaLabel));
       expect(labels.sort(), situation).toEqual(names.map((name) => `Kill ${name}`).sort());
-      await expectCleanLayout(picture(swarm), situation, { mayScroll: size === phoneSize });
+      await expectCleanLayout(picture(swarm), situation);
     }
   });
 }
-
-test('long stack names and a dead node still fit the smallest laptop @long', async ({ swarm }) => {
-  await swarm.page.setViewportSize(laptopSizes[0]);
-  await swarm.open('./?start=3%2B2');
-  const services = {
-    vote: 'frontend -p 80:80 --replicas 2',
-    redis: 'frontend',
-    worker: 'frontend --network vote_backend',
-    db: 'backend',
-    result: 'backend -p 5001:80',
-  };
-  for (const network of ['frontend', 'backend'])
-    await swarm.run('node1', `docker network create -d overlay vote_${network}`);
-  for (const [name, options] of Object.entries(services))
-    await swarm.run('node1', `docker service create -d --name vote_${name} --network vote_${options} nginx`);
-  await swarm.advance(20);
-  await button(swarm, 'Kill node4').click();
-  await expect(button(swarm, 'Start node4')).toBeVisible();
-  await swarm.advance(40);
-  await expect(button(swarm, 'Kill vote_worker.1')).toBeVisible();
-  await expect(picture(swarm).locator('[data-ref^="network:"]')).toHaveText([
-    'vote_frontend',
-    'vote_backend',
-    /^ingress/,
-  ]);
-  await expectCleanLayout(picture(swarm), 'a stack with a dead node');
-});
 
 test('ten nodes with forty tasks fit the smallest laptop while their leader is replaced @long', async ({ swarm }) => {
   await swarm.page.setViewportSize(laptopSizes[0]);
@@ -84,7 +59,7 @@ test('ten nodes with forty tasks fit the smallest laptop while their leader is r
     await expectCleanLayout(picture(swarm), `after ${seconds} s more`);
   }
   await expect(picture(swarm).getByRole('button', { name: /^Kill web/ })).toHaveCount(40);
-  const { violations } = await new AxeBuilder({ page: swarm.page }).include('[data-density]').analyze();
+  const { violations } = await new AxeBuilder({ page: swarm.page }).include('.overview').analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
 });
 
@@ -106,7 +81,11 @@ test('killing the leader shows timers, votes, the new leader and the replaced ta
 
   await swarm.advance(1);
   await expect(swarm.card(await swarm.leader())).toContainText('Leader');
-  await expect(picture(swarm)).not.toContainText(/Unknown(?!: reconnecting)/);
+  await expect(swarm.card('node5')).toContainText('Unknown: reconnecting');
+  await expect(picture(swarm).locator('[data-belief]'), 'only of the dead node').toHaveAttribute(
+    'data-belief',
+    'node1',
+  );
   await swarm.advance(45);
   await expect(swarm.card('node1')).toContainText('Marked Down');
   for (const name of lost) {
@@ -118,7 +97,7 @@ test('killing the leader shows timers, votes, the new leader and the replaced ta
   await button(swarm, 'Start node1').click();
   await expect(button(swarm, 'Kill node1')).toBeVisible();
   await swarm.advance(30);
-  await expect(swarm.card('node1')).toHaveText(/^node1KillManager$/);
+  await expect(swarm.card('node1')).toHaveText(/^node1ManagerKill$/);
 });
 
 test('the requests on screen are real ones, and stand still while time is paused @long', async ({ swarm }) => {

@@ -41,7 +41,7 @@ test('the dialog creates the scenarios that it names, and a custom size', async 
   await dialog.getByRole('spinbutton', { name: 'Replicas of web' }).fill('21');
   await dialog.getByRole('button', { name: 'Create cluster', exact: true }).click();
   await expect(dialog).toBeHidden();
-  await expect(swarm.stage.locator('.overview-role', { hasText: /Leader|Manager/ })).toHaveText(['Leader']);
+  await expect(swarm.stage.locator('.node-status', { hasText: /Leader|Manager/ })).toHaveText(['Leader']);
   await expect(swarm.card('node7')).toContainText('Worker');
   expect((await swarm.snapshot()).services).toMatchObject([{ name: 'web', running: 21 }]);
 
@@ -61,7 +61,7 @@ test('blank hosts become a swarm through typed commands @long', async ({ swarm }
   await swarm.advance(3);
   await first.expectText(/Swarm initialized: current node \(\w{25}\) is now a manager\./);
   await expect(swarm.card('node1')).toContainText('Leader');
-  await expect(swarm.stage.locator('.overview-role', { hasText: /Leader|Manager/ })).toHaveText(['Leader']);
+  await expect(swarm.stage.locator('.node-status', { hasText: /Leader|Manager/ })).toHaveText(['Leader']);
   const alone = await swarm.pixels();
   expect(alone).not.toBe(blank);
 

@@ -14,7 +14,7 @@ test('the selection shows in the picture and the inspector @long', async ({ swar
   await swarm.open();
   await swarm.openHistory();
   const task = await taskOn(swarm, 'node4');
-  const marked = swarm.stage.locator('[data-density] [data-highlight]');
+  const marked = swarm.stage.locator('.overview [data-highlight]');
   await swarm.painted();
 
   await swarm.clickOn('machine:node2');
@@ -209,15 +209,17 @@ test('a disconnected node is marked Down while its containers still run, and sto
   await page.keyboard.press('Alt+c');
   await expect(swarm.card('node5')).toContainText('Disconnected');
   await swarm.advance(10);
-  await expect(swarm.card('node5')).toContainText(/Down in \d+\ss/);
+  await expect(swarm.stage.getByRole('img', { name: /^node5 has missed/ })).toContainText(/Down in \d+\ss/);
   await swarm.advance(20);
-  await expect(swarm.card('node5')).toContainText('Marked Down');
+  const belief = swarm.stage.locator('[data-belief=node5]');
+  await expect(belief).toHaveText('Leader sees: Down');
   await expect(swarm.selectButton(`${task.name}, Still running`)).toBeVisible();
   await expect(swarm.selectButton(`${task.name}, Running`)).toBeVisible();
 
   await page.keyboard.press('Alt+c');
   await expect(swarm.card('node5')).not.toContainText('Disconnected');
   await swarm.advance(30);
+  await expect(belief).toHaveCount(0);
   await expect(swarm.card('node5')).not.toContainText('Down');
   expect((await swarm.tasksShown()).node5).toEqual([]);
   expect((await swarm.machine('node5')).containers.filter(({ state }) => state === 'running')).toEqual([]);

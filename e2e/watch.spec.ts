@@ -73,6 +73,7 @@ test("the page shows the daemon's data, says what is unavailable, and confirms c
     await expect(shown.selected).toHaveText(/^node4/);
     await expect(shown.page.getByRole('button', { name: /^Kill/ })).toHaveCount(0);
     await expect(shown.inspector.getByRole('button', { name: /Drain/ })).toBeVisible();
+    await shown.inspector.getByRole('button', { name: 'Close the inspector' }).click();
   });
 
   await test.step('a task has logs, but no shell', async () => {

@@ -68,5 +68,9 @@ async function take(swarm: SwarmPage, step: Step): Promise<void> {
   else if ('at' in step) await swarm.advance(step.at - (await swarm.snapshot()).now / 1e6);
   else if ('waitFor' in step) await page.evaluate((until) => window.swarmscope.waitFor(until), step.waitFor);
   else if ('decision' in step) await swarm.nextUntilDrawn(swarm.stage.locator(step.decision));
-  else await page.getByRole(step.role ?? 'button', { name: step.click }).click();
+  else
+    await page
+      .getByRole(step.role ?? 'button', { name: step.click })
+      .first()
+      .click();
 }

@@ -25,7 +25,9 @@ export function layoutProblems(region: Locator, rules: LayoutRules = {}): Promis
     type Rect = { left: number; top: number; right: number; bottom: number };
     type Item = { element: Element; name: string; rect: Rect; isControl: boolean };
     const SLACK = 1;
-    const skipped = ['[data-transient]', '.sr-only', '[inert]', '.xterm', ignore].filter(Boolean).join(',');
+    // A square's Kill button is a small circle on its corner. At full size it would cover the neighbours.
+    const cornerKill = '[data-size="square"] > .task-kill';
+    const skipped = ['[data-transient]', '.sr-only', '[inert]', '.xterm', cornerKill, ignore].filter(Boolean).join(',');
     const isShown = (element: Element): boolean =>
       !element.closest(skipped) &&
       // This is `sr-only` at some widths only.

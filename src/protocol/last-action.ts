@@ -1,4 +1,4 @@
-/** The user's latest fault or change. It outlasts the stories that follow from it, so the page can hold still through all of them. */
+/** The user's latest fault or change. It outlasts the stories that follow from it. */
 import type { Micros } from './events.ts';
 
 export interface LastAction {

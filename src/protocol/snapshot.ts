@@ -338,7 +338,7 @@ export interface ServiceView {
   /** Its restart policy allows no restart, or only some. Absent if a failed task is always replaced. */
   restarts?: 'never' | 'limited';
   updateStatus: { state: string; message: string } | null;
-  /** Order of creation, from 0: the page draws hues from it, so that a service keeps its hue. `blue` and `green` get theirs. */
+  /** Its place among the page's hues, from 0. It follows from the name unless that hue is taken, and no two services share one. */
   hueIndex: number;
 }
 

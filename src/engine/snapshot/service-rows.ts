@@ -2,6 +2,7 @@
 
 import { soleArgumentIn, strayOptionIn } from '../../docker/stray-option.ts';
 import { decodeBase64Text } from '../../lib/base64.ts';
+import { HuePicker } from '../../lib/hue-picker.ts';
 import { keepRows } from '../../lib/keep-rows.ts';
 import { labelFields, policyFields, type ServiceView } from '../../protocol/snapshot.ts';
 import { isJob } from '../manager/orchestrator/service.ts';
@@ -10,22 +11,16 @@ import type { Service } from '../store/objects.ts';
 import type { Store } from '../store/store.ts';
 import { type TaskRows, withoutDigest } from './task-rows.ts';
 
-/** The page has six hues, which then repeat with a pattern. These are the places of its blue and its green. */
-const HUES = 6;
-const NAMED_HUES = { blue: 1, green: 3 } as const;
-const COLOUR_IN_NAME = /(?:^|[_-])(blue|green)$/;
-
 export class ServiceRows {
-  private readonly hues = new Map<string, number>();
-  private readonly takenHues = new Set<number>();
+  private readonly hues = new HuePicker();
   private readonly dataFolders = new WeakMap<Service['spec'], string | null>();
-  private nextHue = 0;
   private views: ServiceView[] = [];
 
   /** `tasks` must have followed the store. */
   build(store: Store, tasks: TaskRows, library: ImageLibrary): ServiceView[] {
     const downNodes: string[] = [];
     for (const { id, status } of store.all('node')) if (status.state === 'down') downNodes.push(id);
+    this.hues.keep((id) => Boolean(store.get('service', id)));
     const views = [...store.all('service')].map((service) => {
       const view = this.serviceView(service, tasks, downNodes);
       const folder = view.desired > 1 && !isJob(service) && this.unreplicatedData(service, store, library);
@@ -38,12 +33,13 @@ export class ServiceRows {
   private serviceView(service: Service, tasks: TaskRows, downNodes: readonly string[]): ServiceView {
     // Tasks of a job's earlier iterations do not count.
     const counts = tasks.countsOf(service.id, isJob(service) ? service.jobIteration : null);
+    const labels = labelFields(service.spec.annotations.labels);
     return {
       id: service.id,
       name: service.spec.annotations.name,
       mode: service.spec.mode.kind,
       image: withoutDigest(service.spec.task.container.image),
-      ...labelFields(service.spec.annotations.labels),
+      ...labels,
       ...(isJob(service) && { jobIteration: service.jobIteration }),
       ...counts.figures(service, downNodes),
       ports: (service.endpoint?.ports ?? []).map(({ publishedPort, targetPort, protocol, publishMode }) => ({
@@ -62,7 +58,7 @@ export class ServiceRows {
       updateStatus: service.updateStatus
         ? { state: service.updateStatus.state, message: service.updateStatus.message }
         : null,
-      hueIndex: this.hueOf(service),
+      hueIndex: this.hues.hueOf(service.id, service.spec.annotations.name, labels.stack),
     };
   }
 
@@ -73,21 +69,6 @@ export class ServiceRows {
     };
     if (!this.dataFolders.has(spec)) this.dataFolders.set(spec, library.unreplicatedData(spec, configText));
     return this.dataFolders.get(spec) ?? null;
-  }
-
-  private hueOf({ id, spec }: Service): number {
-    const { name } = spec.annotations;
-    const colour = COLOUR_IN_NAME.exec(name)?.[1] as keyof typeof NAMED_HUES | undefined;
-    // Blue and green take turns, so each keeps its hue when it is created again.
-    const key = colour ? name : id;
-    let hue = this.hues.get(key);
-    if (hue !== undefined) return hue;
-    hue = colour ? NAMED_HUES[colour] : this.nextHue;
-    while (this.takenHues.has(hue)) hue += colour ? HUES : 1;
-    if (!colour) this.nextHue = hue + 1;
-    this.hues.set(key, hue);
-    this.takenHues.add(hue);
-    return hue;
   }
 }
 

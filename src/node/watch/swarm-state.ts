@@ -7,6 +7,7 @@
 
 import { Diagnosis, type Verdict } from '../../diagnosis/diagnosis.ts';
 import { OutageLog } from '../../diagnosis/outage-log.ts';
+import { HuePicker } from '../../lib/hue-picker.ts';
 import { keep, keepList } from '../../lib/keep-rows.ts';
 import { entryChanges } from '../../protocol/entry-changes.ts';
 import type { EventPayloads, UpdateStateName } from '../../protocol/event-payloads.ts';
@@ -67,7 +68,7 @@ export class SwarmState {
   #networks: readonly SwarmNetworkView[] = [];
   #events: TraceEvent[] = [];
   #lastId: EventId = 0;
-  #hues = 0;
+  readonly #hues = new HuePicker();
   /** The node that was last seen to become the leader. */
   #leaderId: string | undefined;
   /** The first read emits no events, because it only finds what already exists. */
@@ -191,7 +192,7 @@ export class SwarmState {
   putService(row: ServiceRow): void {
     const known = this.#services.get(row.id);
     if (known && isSame(known.row, row)) return;
-    const hueIndex = known?.hueIndex ?? this.#hues++;
+    const hueIndex = this.#hues.hueOf(row.id, row.view.name, row.view.stack);
     const view = this.#serviceView(row, hueIndex);
     const next: KnownService = { row, view, hueIndex, lastEvent: known?.lastEvent ?? 0 };
     this.#services.set(row.id, next);
@@ -203,6 +204,7 @@ export class SwarmState {
     const known = this.#services.get(id);
     if (!known) return;
     this.#services.delete(id);
+    this.#hues.keep((other) => other !== id);
     known.lastEvent = this.#emit('service.removed', [`service:${id}`], 0, { name: known.view.name });
     this.setTasks(id, []);
   }

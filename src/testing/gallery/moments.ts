@@ -90,7 +90,7 @@ export const MOMENTS = {
   'vote-of-five': {
     shows: ['election'],
     start: '5+2',
-    steps: [...web(7), ...TYPED, { click: 'Kill the leader' }, VOTE],
+    steps: [...web(7), ...TYPED, kill('node1'), VOTE],
   },
   'raft-vote-of-five': {
     shows: ['election'],
@@ -116,7 +116,7 @@ export const MOMENTS = {
   'full-nodes-scheduler': {
     shows: ['reservations'],
     view: 'scheduler',
-    steps: [...FULL, { click: 'Reservations', role: 'tab' }],
+    steps: [...FULL, { click: 'Details' }, { click: 'Reservations', role: 'tab' }],
   },
   partition: { shows: ['partition'], steps: [{ fault: ['partition', 'node1', ['node4']] }, { advance: 45 }] },
   'partition-of-five': {

@@ -12,6 +12,8 @@ export interface Identity {
   ink: string;
   /** True once all twelve hues are taken: the fill repeats with a diagonal stripe. */
   striped: boolean;
+  /** The fill is dark, and has white ink. */
+  isDeep: boolean;
 }
 
 /** Text on a bright fill. */
@@ -37,12 +39,12 @@ const pine = deep('#3D5A38', '#9CC793');
 const plum = deep('#7A1560', '#EE8FCB');
 const grey = bright('#C4CAD0', '#4A5158');
 
-/** By order of creation. */
-const serviceHues = [amber, sky, pink, green, violet, orange, navy, lime, brown, purple, pine, plum];
+/** `lib/hue-picker.ts` chooses among these by a service's name. */
+const serviceHues = [amber, sky, pink, green, violet, orange, lime, navy, brown, purple, pine, plum];
 const termHues = [amber, sky, green, pink, orange, violet];
 
 function identity(hue: Hue, striped: boolean, theme: Theme): Identity {
-  return { fill: hue.fill, edge: hue[theme], ink: hue.ink, striped };
+  return { fill: hue.fill, edge: hue[theme], ink: hue.ink, striped, isDeep: hue.ink !== inkOnFill };
 }
 
 /** The hue index of a container that belongs to no service. */

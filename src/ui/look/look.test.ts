@@ -81,7 +81,7 @@ describe.each(['dark', 'light'] as const)('the %s theme in presentation mode', (
 });
 
 describe('identity', () => {
-  it('gives services the hues 1 2 4 3 6 5, and stripes from the thirteenth on', () => {
+  it('gives services the bright hues first, and stripes from the thirteenth on', () => {
     const fills = [0, 1, 2, 3, 4, 5].map((index) => serviceIdentity(index, 'dark').fill);
     expect(fills).toEqual(['#FBCB6B', '#93E3FC', '#D6A1CC', '#00B778', '#AA8BFE', '#FF7A1F']);
     expect(HUES.filter((index) => serviceIdentity(index, 'dark').striped || hueMark(index))).toEqual([]);

@@ -25,7 +25,16 @@ type TaskTrouble = 'crash-loop' | 'task-rejected' | 'stalled';
 export function statusIn(snapshot: Snapshot, row: ServiceView): ServiceStatus {
   const [service, counts] = withEmptySlots(snapshot, row, taskCounts(snapshot, row));
   const trouble = missingTasks(service, counts) > 0 ? troubleOf(snapshot, service) : undefined;
-  return serviceStatus(service, counts, trouble);
+  const status = serviceStatus(service, counts, trouble);
+  const missing = missingTasks(service, counts);
+  const isOnlyPaused =
+    missing > 0 && service.updateStatus?.state !== 'updating' && pausedTasks(snapshot, service) >= missing;
+  return isOnlyPaused ? { ...status, note: t`${missing} paused` } : status;
+}
+
+function pausedTasks({ findings = [] }: Snapshot, { id }: ServiceView): number {
+  const finding = findings.find(({ code, subject }) => code === 'task-paused' && subject.id === id);
+  return finding?.code === 'task-paused' ? finding.figures.others + 1 : 0;
 }
 
 /** The task rows do not tell a slot that was lost with its node, or a task that exited with code 0 because it was stopped as unhealthy. */

@@ -23,9 +23,6 @@ export const totalOf = (loads: readonly TaskLoad[], field: 'cores' | 'busy' | 'w
 
 export const isFull = (busy: number): boolean => busy >= FULL_FROM;
 
-export const usesAllCores = (snapshot: Snapshot | null, machine: MachineView | undefined): boolean =>
-  machine !== undefined && isFull(totalOf(loadsOn(snapshot, machine), 'cores') / machine.cpus);
-
 export function percentText(share: number): string {
   const percent = Math.round(share * 100);
   return t`${percent}%`;

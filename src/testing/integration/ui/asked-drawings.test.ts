@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import type { AskedDrawings } from '../../../course/format/page-parts.ts';
 import { overlaps } from '../../../ui/state/geometry.ts';
-import { layoutOverview, REGISTRY } from '../../../ui/views/overview/layout/layout.ts';
+import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
 import { overviewModel } from '../../../ui/views/overview/model/model.ts';
-import type { Detail } from '../../../ui/views/overview/model/tiles.ts';
 import { fileEntries, ignoredKeys } from '../../../ui/views/overview/sidebar/file-entries.ts';
+import type { Detail } from '../../../ui/views/parts/tile.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
 const CREATE = 'node1: docker service create -d --name web';
@@ -32,16 +32,14 @@ test('a built image reaches the other nodes only through the registry', async ()
   ];
   const built = await draw({ registry: '' }, ...build, `${CREATE} --mode global student/site:v1`);
   expect(built.registry).toEqual([]);
-  expect(built.nodes.map(texts)).toEqual([['student/site:v1'], [], []]);
-  expect(built.nodes.map(({ transfer }) => transfer)).toEqual(['', '× pull failed', '× pull failed']);
+  expect(built.nodes.map(texts)).toEqual([['student/site:v1'], ['× pull failed'], ['× pull failed']]);
   const pushed = await draw(
     { registry: '' },
     'node1: docker login -u student -p x',
     'node1: docker push student/site:v1',
   );
   expect(pushed.registry).toEqual([expect.stringMatching(/^student\/site:v1@\w{4}…$/)]);
-  expect(pushed.nodes.map(texts)).toEqual(Array(3).fill(pushed.registry));
-  expect(pushed.nodes.map(({ transfer }) => transfer)).toEqual(['↓ pushed', '↑ pulled', '↑ pulled']);
+  expect(pushed.nodes.map(texts)).toEqual(['↓ pushed', '↑ pulled', '↑ pulled'].map((way) => [...pushed.registry, way]));
 });
 
 test('a task shows its own values, volume and secret, and covers nothing', async () => {
@@ -53,16 +51,16 @@ test('a task shows its own values, volume and secret, and covers nothing', async
     `${CREATE} --constraint node.hostname==node2 --secret pass -e A=1 -e 'B={{.Node.Hostname}}' --mount 'src=v{{.Task.Slot}},dst=/v' nginx`,
   );
   expect(model.nodes[1]!.tiles.map(texts)).toEqual([
-    ['{{.Node.Hostname}} → node2', 'v{{.Task.Slot}} → v1', 'v1', 'pass'],
     [],
+    ['{{.Node.Hostname}} → node2', 'v{{.Task.Slot}} → v1', 'v1', 'pass'],
   ]);
   expect(model.nodes.map(texts)).toEqual([['Raft log: pass'], [], []]);
   const measure = (text: string, size: number) => text.length * size * 0.56;
-  const layout = layoutOverview(model, { width: 800, height: 400, touch: false, clients: 'left', measure })!;
-  const [web, plain] = layout.cards.get('node2')!.tiles.map(({ box }) => box);
+  const layout = layoutOverview(model, { width: 800, height: 400, clients: 'left', measure })!;
+  const [plain, web] = layout.cards.get('node2')!.tiles.map(({ box }) => box);
   expect(overlaps(plain!, web!)).toBe(false);
-  expect(web!.w).toBeGreaterThan(plain!.w);
-  expect(layout.rows[0]!.end + REGISTRY.arrow + REGISTRY.bar).toBeLessThanOrEqual(layout.height);
+  expect(web!.h).toBeGreaterThan(plain!.h);
+  expect(layout.registry.y + layout.registry.h).toBeLessThanOrEqual(layout.height);
   expect((await draw({})).nodes.flatMap((node) => [node, ...node.tiles].flatMap(texts))).toEqual([]);
 });
 

@@ -1,4 +1,4 @@
-/** The Overview and the suggested commands change their places when the user acts, and then hold still through the story. */
+/** No story moves a node, and the suggested commands change only when the user acts. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { deepEqual } from '../../../lib/deep-equal.ts';
@@ -8,12 +8,12 @@ import { testEvery } from '../../fixtures/sample.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 import { Viewer } from '../../fixtures/worker/viewer.ts';
 
-/** Watch and Work at 1366x650, and Watch at 1920x950. */
+/** The picture at 1366x650, beside a lesson, and on a phone. */
 const SPACES = [
-  { width: 1126, height: 386 },
-  { width: 1138, height: 240 },
-  { width: 1670, height: 620 },
-].map((size) => ({ ...size, touch: false, clients: 'left', measure: (text, font) => text.length * font * 0.56 }));
+  { width: 1138, height: 402 },
+  { width: 791, height: 402 },
+  { width: 390, height: 497 },
+].map((size) => ({ ...size, clients: 'left', measure: (text, font) => text.length * font * 0.56 }));
 const SHOP_UPDATE = '--update-delay 5s --image embair/swarm-demo:customers-v2 demo_customers';
 
 /** Counts the frames in which something has another place than in the frame before. */
@@ -35,20 +35,17 @@ async function record(viewer: Viewer, act: () => Promise<unknown>) {
   return snapshots;
 }
 
-function expectStill(snapshots, most = 1) {
+/** Only a partition moves the nodes, once, to its two sides. */
+function expectStill(snapshots, moves = 0) {
   const models = snapshots.map(modelOf).filter((model, at, all) => !deepEqual(model, all[at - 1]));
   const counts = SPACES.map((space) => {
     const frames = models.map((model) => [...layoutOverview(model, space).cards.values()]);
-    const cards = frames.map((all) => new Map(all.map(({ node, box }) => [node.name, JSON.stringify(box)])));
-    const tiles = frames.map(
-      (all) => new Map(all.flatMap((card) => card.tiles.map(({ tile, box }) => [tile.ref, `${box.x} ${box.y}`]))),
-    );
-    return [movesIn(cards), movesIn(tiles)];
+    return movesIn(frames.map((all) => new Map(all.map(({ node, box }) => [node.name, JSON.stringify(box)]))));
   });
   const host = snapshots.at(-1).machines.find(({ power }) => power).name;
   const told = snapshots.slice(1).filter(({ story }) => story && story.phase.is !== 'recap');
   const offers = new Set(told.map((snapshot) => suggestions(snapshot, host, null).join()));
-  expect(Math.max(...counts.flat()), `moves of cards and tiles: ${counts.join(' ')}`).toBeLessThanOrEqual(most);
+  expect(counts).toEqual(SPACES.map(() => moves));
   expect([...offers]).toHaveLength(1);
 }
 
@@ -82,16 +79,16 @@ test("the shop holds still during the manual's update", async () => {
   expectStill(await record(viewer, () => viewer.run(`docker service update -d ${SHOP_UPDATE}`)));
 });
 
-test('the voting app grows once more during a drain, for the worker that crashes without its database', {
+test('the voting app holds still during a drain', {
   tags: ['long'],
 }, async () => {
   const viewer = await Viewer.of(scenarioNamed('voting-app'));
-  expectStill(await record(viewer, () => viewer.run('docker node update --availability drain node3')), 2);
+  expectStill(await record(viewer, () => viewer.run('docker node update --availability drain node3')));
 });
 
 test('the voting app holds still during a partition', { tags: ['long'] }, async () => {
   const viewer = await Viewer.of(scenarioNamed('voting-app'));
-  expectStill(await record(viewer, () => viewer.fault({ kind: 'partition', machines: ['node3', 'node5'] })));
+  expectStill(await record(viewer, () => viewer.fault({ kind: 'partition', machines: ['node3', 'node5'] })), 1);
 });
 
 test('a moment has the same places when it is rewound to', async () => {

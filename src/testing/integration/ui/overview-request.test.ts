@@ -4,6 +4,7 @@ import { stopOf } from '../../../protocol/request-story.ts';
 import { overlaps } from '../../../ui/state/geometry.ts';
 import { labelCourse } from '../../../ui/views/canvas/request/label-course.ts';
 import { boxAround, packetShare, pointAt } from '../../../ui/views/canvas/request/story-marks.ts';
+import { turned } from '../../../ui/views/overview/layout/frame.ts';
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
 import { followedModel } from '../../../ui/views/overview/model/followed-model.ts';
 import { serviceLooks } from '../../../ui/views/overview/model/model.ts';
@@ -11,9 +12,9 @@ import { boxOf, restShare, stepLine } from '../../../ui/views/overview/request/s
 import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';
 
 const SPACES = [
-  { width: 1120, height: 426, clients: 'left', touch: false },
-  { width: 1620, height: 726, clients: 'left', touch: false },
-  { width: 390, height: 500, clients: 'below', touch: true },
+  { width: 1120, height: 402, clients: 'left' },
+  { width: 1324, height: 493, clients: 'left' },
+  { width: 390, height: 500, clients: 'below' },
 ];
 const measure = (text, size) => text.length * size * 0.56;
 const touches = (box, point) => overlaps(box, boxAround(point, 2));
@@ -23,7 +24,9 @@ function checkStep(layout, story, step) {
   const network = layout.model.networks.find(({ name }) => name === step.network)?.id;
   const areaOf = (place) => {
     const card = layout.cards.get(place.machine);
-    return place.is === 'balancer' ? { ...card.box, y: card.row.lines.get(network), h: 0 } : boxOf(layout, place);
+    return place.is === 'balancer'
+      ? turned(layout, { ...turned(layout, card.box), y: layout.lanes.get(network), h: 0 })
+      : boxOf(layout, place);
   };
   const about = `${step.kind} ${JSON.stringify(step.way)} in ${layout.width} px`;
   expect([touches(areaOf(step.way[0]), line[0]), touches(areaOf(step.way.at(-1)), line.at(-1))], about).toEqual([
@@ -35,8 +38,9 @@ function checkStep(layout, story, step) {
     about,
   ).toEqual([]);
 
-  const levels = line.flatMap(({ y }, at) => (y === line[at - 1]?.y ? y : []));
-  const used = layout.rows.flatMap(({ lines }) => [...lines].flatMap(([id, y]) => (levels.includes(y) ? id : [])));
+  const upright = line.map((point) => turned(layout, point));
+  const levels = upright.flatMap(({ y }, at) => (y === upright[at - 1]?.y ? y : []));
+  const used = [...layout.lanes].flatMap(([id, y]) => (levels.includes(y) ? id : []));
   expect(
     used.filter((id) => id !== network),
     about,
@@ -47,7 +51,7 @@ function checkStep(layout, story, step) {
   const rest = packetShare(step, stopOf(step), restShare(layout, story, step));
   if (network && step.way.length > 1 && step.kind !== 'drop')
     expect(
-      layout.rows.some(({ lines }) => Math.abs(lines.get(network) - pointAt(line, rest).y) < 0.5),
+      Math.abs(layout.lanes.get(network) - turned(layout, pointAt(line, rest)).y) < 0.5,
       `rests on its network: ${about}`,
     ).toBe(true);
   const labelAt = labelCourse(line, rest, { width: 240, height: 62 }, { size: layout, ends, obstacles: [] });

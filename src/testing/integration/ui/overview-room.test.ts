@@ -5,8 +5,8 @@ import { overlaps } from '../../../ui/state/geometry.ts';
 import { subjectServices } from '../../../ui/views/canvas/story-tasks.ts';
 import { labelsOf } from '../../../ui/views/overview/labels/label.ts';
 import { standingLabels } from '../../../ui/views/overview/labels/standing-labels.ts';
+import { bandOf, wallsOf } from '../../../ui/views/overview/layout/groups.ts';
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
-import { riftsOf } from '../../../ui/views/overview/layout/routes.ts';
 import { markFrame } from '../../../ui/views/overview/marks/mark-frame.ts';
 import { overviewModel, serviceLooks } from '../../../ui/views/overview/model/model.ts';
 import { testEvery } from '../../fixtures/sample.ts';
@@ -16,11 +16,11 @@ import { cluster, Viewer } from '../../fixtures/worker/viewer.ts';
 
 const measure = (text, size) => text.length * size * 0.54;
 const SIZES = [
-  [1160, 386],
-  [1180, 242],
-  [790, 300],
-  [1680, 620],
-  [390, 470],
+  [1138, 402],
+  [1138, 242],
+  [752, 315],
+  [1324, 493],
+  [390, 497],
 ];
 const kill = (machine) => ({ kind: 'power-off', machine });
 
@@ -41,15 +41,26 @@ testEvery(3, [
     const { events } = await viewer.call({ call: 'events' });
     const model = overviewModel(snapshot, snapshot, serviceLooks(snapshot), events);
     for (const [width, height] of SIZES) {
-      const layout = layoutOverview(model, { width, height, touch: width < 500, clients: 'left', measure });
+      const layout = layoutOverview(model, { width, height, clients: 'left', measure });
       const labels = standingLabels(layout, measure);
       const check = (holds, what) => holds || faults.add(`${what} at ${width}x${height}, ${snapshot.story?.phase.is}`);
       const count = (kind) => labelsOf(labels, kind).length;
-      check(count('network') === model.networks.length * layout.rows.length, 'network names');
-      check(count('island') === model.islands.length, 'island titles');
+      check(layout.names.length === model.networks.length, 'network names');
+      check(model.isSending || count('island') === model.islands.length, 'island titles');
       check(count('restore') === Math.min(1, model.islands.length), 'the button');
-      check(count('badge') === model.nodes.filter(({ rank, session }) => rank || session?.missed).length, 'badges');
-      check(height !== 386 || layout.rows[0].top >= 110, 'the lane');
+      const isRoomy = layout.form === 'wide' || layout.form === 'row';
+      const silent = model.nodes.filter(({ session }) => session?.missed);
+      check(
+        !isRoomy || silent.every(({ name }) => layout.cards.get(name).fixtures[0]?.is === 'missed'),
+        'missed heartbeats',
+      );
+      check(
+        !isRoomy ||
+          model.isSending ||
+          model.nodes.some(({ rank }) => rank) ||
+          count('belief') === model.nodes.filter(({ belief }) => belief).length,
+        'beliefs',
+      );
       const setting = { layout, labels, measure, theme: 'light', hasChosenRequest: false };
       const { sprites } = markFrame(setting, { snapshot, now: snapshot.now, speed: 1, isStill: false });
       const labelled = sprites.filter(({ text, data }) => text?.length > 1 && data.layer === 'managers');
@@ -68,7 +79,7 @@ test('a partition makes two islands, on which a living node does not look dead a
   const split = '!partition node1 node4; 60';
   const layout = layoutOf(await after('first-swarm', split));
   expect([...layout.cards.keys()]).toEqual(['node1', 'node4', 'node2', 'node3', 'node5']);
-  expect(riftsOf(layout)).toHaveLength(1);
+  expect(wallsOf(layout)).toHaveLength(1);
   expect(layout.model.islands.map(({ titles }) => titles[1])).toEqual(['1 of 3: no quorum', '2 of 3: quorum']);
   expect(layout.cards.get('node4').node).toMatchObject({ tone: 'down', isConnected: true });
   const { nodes } = modelOf(await after('first-swarm', `${split}; !power-off node4; 1`));
@@ -78,7 +89,7 @@ test('a partition makes two islands, on which a living node does not look dead a
 test('reservations fill a node to scale, and the waiting task sticks out', async () => {
   const create =
     'node1: docker service create -d --name big --replicas 7 --reserve-cpu 0.75 --reserve-memory 10G nginx; 9';
-  const { width, blocks } = layoutOf(await after('1+2', create)).cards.get('node2').capacity;
+  const { width, blocks } = layoutOf(await after('1+2', create)).cards.get('node2').fixtures[0].plan;
   expect(blocks.map(({ x, w }) => x + w > width)).toEqual([false, false, true]);
   expect(blocks[0].w / width).toBeCloseTo(10 / 23.54);
 });
@@ -86,17 +97,19 @@ test('reservations fill a node to scale, and the waiting task sticks out', async
 test('a running task has no word, except for its version during an update', async () => {
   const statesOf = (snapshot, height) =>
     [...layoutOf(snapshot, { height }).cards.values()].flatMap(({ tiles }) =>
-      tiles.flatMap(({ tile, state }) => (tile.look === 'running' ? state.slice(-4) : [])),
+      tiles.flatMap(({ tile, face }) => (tile.look === 'running' ? face.state.slice(-4) : [])),
     );
   expect(new Set(statesOf(await after('first-swarm', '1'), 386))).toEqual(new Set(['']));
   const updating = await after('first-swarm', 'node1: docker service update -d --image nginx:1.27 web; 12');
-  for (const height of [386, 190]) expect(new Set(statesOf(updating, height))).toEqual(new Set(['1.26', '1.27']));
+  for (const height of [386, 240]) expect(new Set(statesOf(updating, height))).toEqual(new Set(['1.26', '1.27']));
 });
 
-test('a single manager has no Raft band, and a volume stands over the task that mounts it', async () => {
-  const { rows, cards } = layoutOf(await after('blog', '1'));
-  expect(rows[0].band).toBeNull();
-  expect(cards.get('node2').tiles.map(({ tile }) => tile.label)).toEqual(['db.1', 'app.1']);
+test('a single manager has no Raft band, and a volume stands below the tasks of its node', async () => {
+  const layout = layoutOf(await after('blog', '1'));
+  expect(bandOf(layout)).toBeNull();
+  const { tiles, fixtures, foot } = layout.cards.get('node2');
+  expect(fixtures).toMatchObject([{ is: 'volume', isLarge: true }, { text: 'storage=fast' }]);
+  expect(tiles.map(({ box }) => box.y + box.h <= foot.y)).toEqual([true, true]);
 });
 
 test("a story's services are those that lose a task", async () => {

@@ -245,3 +245,8 @@ test('slots and counts follow the containers, and a task that never passed its c
   const machines = [{ ...host, containers: host.containers.map((one) => ({ ...one, health: 'unhealthy' })) }];
   expect(taskCounts({ ...snapshot, tasks, machines }, web).running).toBe(0);
 });
+
+test('a paused task is not called missing', async () => {
+  const snapshot = await after('first-swarm', 'node2: docker pause $(docker ps -q); 10');
+  expect(statusIn(snapshot, snapshot.services[0]!)).toMatchObject({ figure: '5/6', note: '1 paused' });
+});

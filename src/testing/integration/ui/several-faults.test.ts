@@ -37,9 +37,12 @@ describe('a node that is cut off, and then has other faults', async () => {
 
   test('is off the mesh in the Network view, with an old container', () => {
     const [node1, , , node4, node5] = page.network();
-    expect(node4).toMatchObject({ isOffOverlay: true, tasks: [{ name: 'web.5', isOld: true }] });
+    expect(node4).toMatchObject({ isOffOverlay: true, tasks: [{ name: 'web.5', condition: { look: 'stranded' } }] });
     expect(node4).toMatchObject({ conditions: ['cut-off', 'down'], problems: ['9000/tcp blocked'], isDead: false });
-    expect(node5).toMatchObject({ isOffOverlay: false, tasks: [{ isOld: false }, { name: 'web.5', isOld: false }] });
+    expect(node5).toMatchObject({
+      isOffOverlay: false,
+      tasks: [{ condition: { look: 'running' } }, { name: 'web.5', condition: { look: 'running' } }],
+    });
     expect([node1!.problems, node5!.problems]).toEqual([[], []]);
   });
 
@@ -80,7 +83,7 @@ test('Why on a node begins with its findings', { tags: ['long'] }, async () => {
   expect(page.asks('machine:node2')[0]).toBe('Why does the firewall of node2 drop 7946/udp?');
   expect(page.asks('machine:node5')).toContain('Why does the firewall of node5 drop 2377/tcp?');
   expect(page.codes('machine:node3')).toEqual(['link-degraded']);
-  expect(page.status('machine:node4')).toBe('Blocked: 4789/udp · Worker · Ready');
+  expect(page.status('machine:node4')).toBe('Worker · Clock 1 min 30 s ahead · Blocked: 4789/udp');
 });
 
 describe.each(['!partition node1', '!port-close node1 2377/tcp', '!daemon-pause node1', '!cable-cut node1'])(

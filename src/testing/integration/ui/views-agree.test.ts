@@ -113,7 +113,8 @@ describe.each<[string, string, Step[], string]>([
     if (seconds === 6) expect(workloadOf(snapshot, 'web').note).toBe(`${6 - running.length} missing`);
     for (const task of believed) {
       const { status, isFailing } = summaryOf(snapshot, { kind: 'task', task });
-      expect([status, isFailing]).toEqual([expect.stringContaining(cause), true]);
+      const isReplaced = snapshot.tasks.some(({ id, state }) => id === task.successor && state === 'running');
+      expect([status, isFailing]).toEqual([expect.stringContaining(cause), !isReplaced]);
     }
   });
 });
@@ -125,7 +126,7 @@ describe.each<[string, Step]>([
 ])('when a worker %s', (_, step) => {
   test.each([
     [6, 6, 'running', '6 of 6 running'],
-    [70, 7, 'ailing', '6 of 6 running'],
+    [70, 7, 'stranded', '6 of 6 running'],
   ])('every view shows that its task still runs after %i s', async (seconds, running, look, summary) => {
     const snapshot = await play([step], seconds);
     expect(cardOf(snapshot, 'node4').tiles).toMatchObject([{ look }]);

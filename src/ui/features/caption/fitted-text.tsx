@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import { useFittedType } from '../../components/use-fitted-type.ts';
 import { marked, WithCode } from '../../components/with-code.tsx';
+import { usePublishedHeadline } from '../../state/caption-subject.ts';
 
 const SIZES = [21, 19, 18, 17, 16, 15, 14, 13];
 
@@ -24,6 +25,7 @@ export function FittedText({
   text: CaptionText;
   className: string;
 }) {
+  usePublishedHeadline(lead, isAlarming);
   const box = useFittedType(SIZES, `${lead} ${rest} ${visitors.replace(/\d/g, '0')}`);
   return (
     <div

@@ -4,7 +4,6 @@ import { walkCauses, withDecision, withoutSmallSteps } from '../../../diagnosis/
 import { testEvent } from '../../../testing/fixtures/protocol/test-event.ts';
 import { filterEvents } from '../../views/canvas/events/filter-events.ts';
 import { jsonRequest } from './subject.ts';
-import { nodeStatus, taskStatus } from './summary.ts';
 
 const event = (id, cause, kind = 'task.state', data = {}, rest = {}) =>
   testEvent(kind, data, { id, at: id, cause, ...rest });
@@ -74,44 +73,6 @@ describe('the event log', () => {
     expect(rows(all)).toEqual([1002, 1]);
     expect(rows(all, { showsRoutine: true })).toHaveLength(200);
     expect(rows(all, { text: 'packet.hop 999' })).toEqual([999]);
-  });
-});
-
-describe('the status line', () => {
-  const host = {
-    power: true,
-    daemon: 'running',
-    cable: true,
-    isLeader: false,
-    nodeId: 'n2',
-    containers: [],
-    closedPorts: [],
-  };
-  const node = { id: 'n2', role: 'manager', state: 'ready', availability: 'active' };
-
-  it.each([
-    ['running', 'running', true, 'Running on node2'],
-    ['running', 'shutdown', true, 'Current state: Running. Desired state: Shutdown.'],
-    ['running', 'running', false, 'node2 is powered off, but the managers still list this task as Running.'],
-  ])('of a task that is %s, desired %s, power %s', (state, desiredState, power, text) => {
-    expect(
-      taskStatus(
-        { state, desiredState, machine: 'node2', nodeId: 'n2', containerId: null, err: '' },
-        { ...host, power },
-      ).status,
-    ).toBe(text);
-  });
-  it.each([
-    ['Not in a swarm', host, undefined],
-    ['Leader · Ready', { ...host, isLeader: true }, node],
-    ['Powered off · Manager · Down', { ...host, power: false }, { ...node, state: 'down' }],
-    [
-      'Disconnected · Manager · Still listed as Ready · Drain',
-      { ...host, cable: false },
-      { ...node, availability: 'drain' },
-    ],
-  ])('of a node: %s', (text, machine, row) => {
-    expect(nodeStatus(machine, row).status).toBe(text);
   });
 });
 

@@ -11,13 +11,14 @@ import { lookAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
 import { WithCode } from '../../components/with-code.tsx';
-import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
 import { findingsNow } from '../../state/findings.ts';
 import { type InspectorTab, useSidePanel } from '../../state/side-panel.ts';
 import { EventList } from '../../views/canvas/events/event-list.tsx';
+import { BeliefLabel } from '../../views/canvas/node-symbol.tsx';
 import { useNetworkColour } from '../../views/canvas/request/network-colour.ts';
+import { ServiceIcon } from '../../views/parts/task-icon.tsx';
 import { Details } from './details.tsx';
 import { FindingList } from './finding-list.tsx';
 import { JsonView } from './json-view.tsx';
@@ -62,7 +63,11 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
 
 /** The close button is on the left: on the right, a second click would hit "Kill the leader", which moves there. */
 function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
-  const { type, title, status, remark, isFailing } = summaryOf(snapshot, inspected, useCluster.getState().events.list);
+  const { type, title, status, remark, belief, isFailing } = summaryOf(
+    snapshot,
+    inspected,
+    useCluster.getState().events.list,
+  );
   const isOverHistory = useSidePanel((state) => state.historyOpen);
   const isOverTest = useFailureTest((state) => state.isOpen);
   const back = isOverHistory ? t`Back to the history` : isOverTest ? t`Back to the failure test` : null;
@@ -80,6 +85,7 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
           {title}
         </h2>
         {status && <p className={`text-body wrap-anywhere ${isFailing ? 'text-danger' : 'text-t2'}`}>{status}</p>}
+        {belief && <BeliefLabel text={belief} />}
         <p className="text-small text-t2">{remark && <WithCode text={remark} />}</p>
       </div>
       <Button
@@ -96,13 +102,11 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
 
 /** Repeats the colour that the views give a service or a network. */
 function Swatch({ inspected }: { inspected: Inspected }) {
-  const theme = useCluster((state) => state.theme);
   const colourOf = useNetworkColour();
   if (inspected.kind === 'network')
     return <span className="h-1 w-5 flex-none rounded-full" style={{ background: colourOf(inspected.network.name) }} />;
   if (!('service' in inspected) || !inspected.service) return null;
-  const { fill, edge } = serviceIdentity(inspected.service.hueIndex, theme);
-  return <span className="size-4 flex-none rounded-[5px] border" style={{ background: fill, borderColor: edge }} />;
+  return <ServiceIcon hueIndex={inspected.service.hueIndex} image={inspected.service.image} />;
 }
 
 function TimeButtons({ event: { id } }: { event: TraceEvent }) {

@@ -1,16 +1,10 @@
 /** The inspector's heading: what kind of object is selected, its name, and its state in one line. */
 
 import { t } from '@lingui/core/macro';
-import {
-  hasLeft,
-  isUnreachable,
-  liveContainer,
-  type StopCause,
-  stopCause,
-} from '../../../diagnosis/facts/actual-state.ts';
-import { hasNoRunningManager, type WorkingQuorum, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
+import { type StopCause, stopCause } from '../../../diagnosis/facts/actual-state.ts';
+import { hasNoRunningManager, type WorkingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
-import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../../diagnosis/words/docker-terms.ts';
+import { shortContainerName, shortId, taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, StaleView, TaskView } from '../../../protocol/snapshot.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
@@ -19,11 +13,22 @@ import { timeText } from '../../narration/time-text.ts';
 import { machineNamed, nodeWithId, splitRef, taskName } from '../../state/rows.ts';
 import { taskCounts } from '../../state/running-count.ts';
 import { dockerRemark, missingTasks, statusIn } from '../../state/service-status.ts';
+import { linkNotes } from '../../views/canvas/link-notes.ts';
+import { beliefOf } from '../../views/canvas/node-line.ts';
+import { nodeStatus, timedNotes } from '../../views/canvas/node-status.ts';
+import { containerCondition, type TaskLook, taskCondition, troubleWord } from '../../views/canvas/task-condition.ts';
+import { hasEnded } from '../../views/canvas/task-states.ts';
+import { cutsOf } from '../../views/canvas/tools/cuts.ts';
+import { TASK_LOOKS } from '../../views/parts/task-looks.ts';
 
 interface Status {
   status: string;
   remark?: string;
+  /** What the managers believe, if that differs from the truth and the status does not say it. */
+  belief?: string | undefined;
   isFailing: boolean;
+  /** Set for a task. */
+  look?: TaskLook;
 }
 
 export interface Summary extends Status {
@@ -40,17 +45,13 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected, log: readonl
       return {
         type: t`Node`,
         title: inspected.machine.name,
-        ...nodeStatus(inspected.machine, inspected.node, standingOf(snapshot, inspected.machine)),
+        ...hostStatus(inspected.machine, inspected.node, snapshot),
       };
     case 'task':
       return {
         type: t`Task`,
         title: taskName(inspected.task),
-        ...taskStatus(
-          inspected.task,
-          machineNamed(snapshot, inspected.task.machine),
-          nodeWithId(snapshot, inspected.task.nodeId),
-        ),
+        ...taskStatus(inspected.task, snapshot),
       };
     case 'service':
       return {
@@ -64,7 +65,8 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected, log: readonl
       return {
         type: t`Container`,
         title: shortContainerName(name),
-        ...(power ? fine(t`State on ${node}: ${state}`) : failing(t`${node} is powered off.`)),
+        status: power ? t`State on ${node}: ${state}` : t`${node} is powered off.`,
+        isFailing: !power || isTroubled(containerCondition(inspected.container, inspected.machine).look),
       };
     }
     case 'network': {
@@ -121,64 +123,22 @@ function unlistedSummary(snapshot: Snapshot, ref: ObjectRef): Summary {
   return { ...missing, ...fine(t`This swarm does not list it at this time.`) };
 }
 
-/** The facts about a node that its own rows do not hold. */
-interface Standing {
-  /** No manager runs, so the node has no entry to be found. */
-  isUnlisted?: boolean;
-  isCutOff?: boolean;
-  leadership?: 'stale' | 'succeeded';
-}
-
-function standingOf(snapshot: Snapshot, { name }: MachineView): Standing {
-  const quorum = workingQuorum(snapshot);
+/** Lists the role and every note of the node. Its address and its labels are among the details. */
+function hostStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): Status {
+  const { role, tone, notes: own } = nodeStatus(machine, node, snapshot);
+  const notes = [
+    ...timedNotes(own, machine, node, snapshot.now).filter(({ kind }) => kind !== 'plate'),
+    ...linkNotes(machine.name, cutsOf(snapshot).odd, snapshot.links),
+  ];
+  // The role of a node that is out of service is the reason for that.
+  const isOut = tone === 'failed' && machine.known !== 'node';
+  const member = isOut && (machine.swarm === 'locked' ? 'manager' : (node ?? machine).role);
+  const roles = member ? [role, member === 'manager' ? t`Manager` : t`Worker`] : [role];
   return {
-    isUnlisted: snapshot.nodes.length === 0,
-    isCutOff: snapshot.findings?.some(
-      ({ code, figures }) => code === 'partition' && !figures.disconnected && figures.cutOff.includes(name),
-    ),
-    leadership: quorum?.staleLeader !== name ? undefined : quorum.leader ? 'succeeded' : 'stale',
+    status: [...roles, ...notes.map(({ text }) => text)].join(' · '),
+    belief: beliefOf(machine, node, snapshot)?.wordings[0],
+    isFailing: tone === 'failed' || notes.some((note) => note.tone === 'danger'),
   };
-}
-
-/** Lists faults first, then the role, then what the managers report. */
-export function nodeStatus(machine: MachineView, node: NodeView | undefined, standing: Standing = {}): Status {
-  const faults = [
-    !machine.power && t`Powered off`,
-    machine.power && machine.daemon === 'stopped' && t`Daemon stopped`,
-    node && hasLeft(machine, node.id) && t`Left the swarm`,
-    isUnreachable(machine, node) && t`Unreachable`,
-    machine.troubles?.paused && t`Daemon frozen`,
-    !machine.cable && t`Disconnected`,
-    standing.isCutOff && t`Cut off`,
-    machine.swarm === 'locked' && t`Locked`,
-    machine.swarm === 'error' && t`Swarm error`,
-  ].filter((fault) => typeof fault === 'string');
-  // These leave the node's status as it is.
-  const ports = machine.closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
-  const troubles = [
-    machine.power && ports !== '' && t`Blocked: ${ports}`,
-    machine.power && machine.dropsReplies && t`Drops replies`,
-    machine.power && machine.troubles?.diskFull && t`Disk full`,
-    standing.leadership === 'stale' && t`Cannot commit`,
-  ].filter((trouble) => typeof trouble === 'string');
-  const state =
-    node && (faults.length > 0 && node.state === 'ready' ? t`Still listed as Ready` : nodeStateText(node.state));
-  const availability = node && node.availability !== 'active' && nodeStateText(node.availability);
-  return {
-    status: [...faults, ...troubles, roleText(machine, node, standing), state, availability]
-      .filter(Boolean)
-      .join(' · '),
-    isFailing: faults.length + troubles.length > 0 || node?.state === 'down',
-  };
-}
-
-function roleText(machine: MachineView, node: NodeView | undefined, { isUnlisted, leadership }: Standing): string {
-  if (!node && !machine.role)
-    return machine.swarm === 'pending' ? t`Joining` : machine.swarm === 'locked' ? t`Manager` : t`Not in a swarm`;
-  if (!node && !isUnlisted) return t`Not in this swarm`;
-  if (leadership === 'succeeded') return t`Old leader`;
-  if (node && machine.isLeader && !hasLeft(machine, node.id)) return t`Leader`;
-  return (node ?? machine).role === 'manager' ? t`Manager` : t`Worker`;
 }
 
 const stillListed: Record<StopCause, (node: string) => string> = {
@@ -193,23 +153,32 @@ const stillListed: Record<StopCause, (node: string) => string> = {
     t`This task ended when its container on ${node} exited, although that was started again. The managers still list it as Running.`,
 };
 
-export function taskStatus(task: TaskView, host: MachineView | undefined, assigned?: NodeView): Status {
+const isTroubled = (look: TaskLook): boolean =>
+  TASK_LOOKS[look].isAlarming === true || look === 'paused' || look === 'unconfirmed';
+
+function taskStatus(task: TaskView, snapshot: Snapshot): Status {
+  const condition = taskCondition(task, snapshot);
+  const { look, belief } = condition;
   const node = task.machine;
+  const common = { look, isFailing: isTroubled(look) || task.err !== '' };
+  const contrast = node && task.state === 'running' && contrastText(task, node, look, snapshot);
+  if (contrast) return { ...common, status: contrast };
+  const placed = (state: string): string => (node ? t`${state} on ${node}` : state);
   const [state, desired] = [taskStateText(task.state), taskStateText(task.desiredState)];
-  if (node && task.state === 'running') {
-    const cause = stopCause(task, host);
-    if (cause) return failing(stillListed[cause](node));
-    if (liveContainer(task, host)?.state === 'paused')
-      return failing(t`Its container on ${node} is paused, but the managers still list this task as Running.`);
-    if (isUnreachable(host, assigned) || (host?.known === 'node' && assigned?.state === 'down'))
-      return failing(t`Last reported as Running. The leader has no contact with ${node}.`);
-    if (assigned?.state === 'down' && liveContainer(task, host))
-      return failing(t`Its container still runs on ${node}, which the managers have marked Down.`);
-  }
-  const isFailing = task.state === 'failed' || task.state === 'rejected' || task.err !== '';
-  if (task.state !== task.desiredState)
-    return { status: t`Current state: ${state}. Desired state: ${desired}.`, isFailing };
-  return { status: node ? t`${state} on ${node}` : state, isFailing };
+  const record = task.state !== task.desiredState && t`Current state: ${state}. Desired state: ${desired}.`;
+  if (!isTroubled(look) || hasEnded(task.state)) return { ...common, status: record || placed(state) };
+  return { ...common, status: placed(troubleWord(condition)), belief, ...(record && { remark: record }) };
+}
+
+/** Sets what is true of a task against its record, which says Running. Empty if the condition's own words do. */
+function contrastText(task: TaskView, node: string, look: TaskLook, snapshot: Snapshot): string {
+  const cause = stopCause(task, machineNamed(snapshot, node));
+  if (cause) return stillListed[cause](node);
+  if (look === 'paused')
+    return t`Its container on ${node} is paused, but the managers still list this task as Running.`;
+  if (look === 'unconfirmed') return t`Last reported as Running. The leader has no contact with ${node}.`;
+  const isDown = look === 'stranded' && nodeWithId(snapshot, task.nodeId)?.state === 'down';
+  return isDown ? t`Its container still runs on ${node}, which the managers have marked Down.` : '';
 }
 
 function serviceStatus(snapshot: Snapshot, service: ServiceView): Status {

@@ -74,7 +74,7 @@ function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Cha
   // A long command says what it does at its start, and to which object at its end.
   const words = briefName.split(' ');
   const cuts = [2, 1].map((kept) => `${words.slice(0, kept).join(' ')} … ${words.at(-1)}`);
-  const label = [briefName, ...cuts].find(fits) ?? briefName;
+  const label = [briefName, ...cuts, words[0]!].find(fits) ?? briefName;
   return (
     <li data-chapter={kind} aria-current={isCurrent || undefined} style={placeOf(chapter)}>
       <p>

@@ -32,7 +32,7 @@ export function isSevered({ from, to }: Link): boolean {
     end?.running === 0 && (end.news ?? []).some(({ stage }) => stage === 'lost' || stage === 'stopped');
   if (isGone(from) || isGone(to)) return true;
   const cutOff = ({ news }: WorkloadInfo): number =>
-    news?.find(({ stage, condition }) => stage === 'stranded' && condition === 'cut-off')?.count ?? 0;
+    news?.find(({ stage, condition }) => stage === 'surviving' && condition === 'cut-off')?.count ?? 0;
   const isBeyond = (one: WorkloadInfo, other: WorkloadInfo): boolean =>
     one.running > 0 && cutOff(one) === one.running && cutOff(other) === 0;
   return Boolean(from && to && (isBeyond(from, to) || isBeyond(to, from)));

@@ -36,7 +36,7 @@ export function taskNews(snapshot: Snapshot, serviceId: string): TaskNews[] {
 /** For a box with one line. A task that is cut off stays in it, because it still runs. */
 export function inOneLine(news: readonly TaskNews[]): readonly TaskNews[] {
   const [first, second] = news;
-  if (!second || second.stage === 'unplaceable' || first?.stage !== 'stranded') return news.slice(-1);
+  if (!second || second.stage === 'unplaceable' || first?.stage !== 'surviving') return news.slice(-1);
   const [old, count] = [first.count, second.count];
   const wordings = [t`${old} cut off, ${count} new`, t`${old} old, ${count} new`];
   return [{ ...first, wordings: wordings.slice(first.condition === 'cut-off' ? 0 : 1) }];
@@ -46,7 +46,7 @@ function wordingsOf(stage: TaskStage, count: number, nodes: string, condition: N
   switch (stage) {
     case 'lost':
       return [t`${count} lost on ${nodes}`, t`${count} lost`];
-    case 'stranded':
+    case 'surviving':
       return condition === 'cut-off'
         ? [t`${count} cut off on ${nodes}`, t`${count} cut off`]
         : [t`${count} still on ${nodes}`, nodes];

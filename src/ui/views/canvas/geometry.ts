@@ -1,12 +1,19 @@
 /** Points, boxes and polylines, in pixels from the picture's top left corner. */
 
 import { line as d3Line } from 'd3-shape';
-import type { Point } from '../../state/geometry.ts';
+import type { Box, Point } from '../../state/geometry.ts';
 
 export type Polyline = readonly Point[];
 
 /** Returns the width of `text` in the interface font. */
 export type Measure = (text: string, size: number, weight: number) => number;
+
+export const boxStyle = ({ x, y, w, h }: Box): Record<'left' | 'top' | 'width' | 'height', number> => ({
+  left: Math.round(x),
+  top: Math.round(y),
+  width: Math.ceil(w),
+  height: h,
+});
 
 export function lengthOf(line: Polyline): number {
   let length = 0;
@@ -53,6 +60,22 @@ const svgLine = d3Line<Point>(
 /** Returns the `d` attribute of an SVG path. */
 export function pathOf(line: Polyline): string {
   return svgLine(line) ?? '';
+}
+
+/** Returns the `d` attribute of a path with round corners. */
+export function roundedPathOf(line: Polyline, radius = 8): string {
+  const points = line.filter((point, index) => index === 0 || distance(point, line[index - 1]!) > 0);
+  const towards = (from: Point, to: Point): string => {
+    const share = Math.min(0.5, radius / distance(from, to));
+    return `${from.x + (to.x - from.x) * share} ${from.y + (to.y - from.y) * share}`;
+  };
+  return points
+    .map((point, index) => {
+      const [before, next, at] = [points[index - 1], points[index + 1], `${point.x} ${point.y}`];
+      if (!before) return `M${at}`;
+      return next ? `L${towards(point, before)}Q${at} ${towards(point, next)}` : `L${at}`;
+    })
+    .join('');
 }
 
 function distance(a: Point, b: Point): number {

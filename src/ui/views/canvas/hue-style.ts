@@ -10,3 +10,6 @@ export function useHueStyle(hueIndex: number): CSSProperties {
   );
   return { '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties;
 }
+
+/** The classes that paint an element with the properties of `useTaskStyle`, where a view lays a task out by itself. */
+export const TASK_SURFACE = 'rounded-(--radius) bg-(--surface) text-(--ink) [border:var(--outline)]';

@@ -1,12 +1,12 @@
 /** A node in one line, for a view that has no card for it: its name, role and conditions. */
-import { t } from '@lingui/core/macro';
 import { Crown } from 'lucide-react';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { machineNamed } from '../../state/rows.ts';
+import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
 import { type NodeCondition, nodeConditions } from './node-condition.ts';
+import { type NodeTone, nodeStatus } from './node-status.ts';
 import { ConditionLabel, DEAD_NODE } from './node-symbol.tsx';
 
 export const useConditions = (name: string): NodeCondition[] =>
@@ -22,23 +22,27 @@ export const nodesOutOfService = (snapshot: Snapshot): string[] =>
 
 export function NodeChip({ name }: { name: string }): JSX.Element {
   const conditions = useConditions(name);
-  const role = useCluster(({ snapshot }) => {
-    const machine = machineNamed(snapshot, name);
-    return machine?.power && machine.daemon === 'running' ? (machine.raft?.role ?? machine.role) : null;
-  });
+  const [role, tone] = useCluster(
+    useShallow(({ snapshot }): [string?, NodeTone?] => {
+      const machine = machineNamed(snapshot, name);
+      if (!snapshot || !machine?.power) return [];
+      const status = nodeStatus(machine, nodeOfMachine(snapshot, name), snapshot);
+      return [status.role, status.tone];
+    }),
+  );
   return (
     <span
       data-node-chip={name}
       className={`inline-flex h-6.5 items-center gap-2 rounded-control px-2 text-small whitespace-nowrap ${conditions.includes('off') ? DEAD_NODE : 'border border-node-edge bg-card'}`}
     >
       <b>{name}</b>
-      {role === 'leader' || role === 'candidate' ? (
+      {tone === 'leader' || tone === 'candidate' ? (
         <span className="flex items-center gap-1 font-semibold text-accent">
-          {role === 'leader' && <Crown size={13} fill="currentColor" aria-hidden="true" />}
-          {role === 'leader' ? t`Leader` : t`Candidate`}
+          {tone === 'leader' && <Crown size={13} fill="currentColor" aria-hidden="true" />}
+          {role}
         </span>
       ) : (
-        role && <span className="text-t2">{role === 'worker' ? t`Worker` : t`Manager`}</span>
+        role && <span className={tone === 'failed' ? 'text-danger' : 'text-t2'}>{role}</span>
       )}
       {conditions.map((condition) => (
         <ConditionLabel key={condition} condition={condition} />

@@ -1,5 +1,7 @@
 /** Draws a node's condition, at the size of the surrounding text. */
+import { Crown } from 'lucide-react';
 import type { JSX } from 'react';
+import { Tag } from '../../components/tag.tsx';
 import { conditionNote, type NodeCondition, SYMBOL, symbolPaths } from './node-condition.ts';
 
 /** The look of a node that does not run. One that is only cut off, Down or drained keeps its usual fill and a solid edge. */
@@ -20,6 +22,16 @@ export function NodeSymbol({ condition }: { condition: NodeCondition }): JSX.Ele
     >
       <path d={symbolPaths[condition]} />
     </svg>
+  );
+}
+
+/** What the managers believe. It is shown only while that differs from the truth. */
+export function BeliefLabel({ text, hint }: { text: string; hint?: string }): JSX.Element {
+  return (
+    <Tag tone="accent" data-hint={hint}>
+      <Crown size={13} aria-hidden="true" className="flex-none" />
+      {text}
+    </Tag>
   );
 }
 

@@ -1,16 +1,19 @@
 /** The tasks that the current story takes away or brings, and how far each has come. */
-import { liveContainer, stopCause } from '../../../diagnosis/facts/actual-state.ts';
+import { liveContainer } from '../../../diagnosis/facts/actual-state.ts';
 import { cached } from '../../../lib/cached.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import { isUp } from '../../../protocol/really-running.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import type { StoryView } from '../../../protocol/story.ts';
-import { machineNamed, nodeWithId, taskWithId } from '../../state/rows.ts';
+import { machineNamed, taskWithId } from '../../state/rows.ts';
 import { hostCondition, nodeConditions } from './node-condition.ts';
+import { hasStopped, taskCondition } from './task-condition.ts';
 import { hasEnded, isUnplaceable, isWantedDown } from './task-states.ts';
 
-/** `stranded`: it runs on a node that is out of service. `dismissed`: it runs, and the leader wants it stopped. */
-export const OUTGOING = ['lost', 'stranded', 'dismissed', 'stopped'] as const;
+/**
+ * A stage is a task's condition, seen from the story. `surviving`: it runs on a node that is out of service, whether or not the managers
+ * have given it up. `dismissed`: it runs, and the leader wants it stopped.
+ */
+export const OUTGOING = ['lost', 'surviving', 'dismissed', 'stopped'] as const;
 export const INCOMING = ['unplaceable', 'unplaced', 'assigned', 'starting', 'started'] as const;
 export type TaskStage = (typeof OUTGOING)[number] | (typeof INCOMING)[number];
 
@@ -68,17 +71,11 @@ function isInStory(task: TaskView, { startedAt, nodes }: StoryView, snapshot: Sn
 function stageOf(task: TaskView, snapshot: Snapshot): TaskStage {
   const machine = machineNamed(snapshot, task.machine);
   if (!machine) return isUnplaceable(task) ? 'unplaceable' : 'unplaced';
-  const container = liveContainer(task, machine);
-  if (!container) {
-    if (!machine.power) return 'lost';
-    return isWantedDown(task) || stopCause(task, machine) ? 'stopped' : 'assigned';
-  }
-  const [condition] = nodeConditions(snapshot, machine);
-  if (isWantedDown(task) && (!condition || condition === 'drained')) return 'dismissed';
-  if (condition) return 'stranded';
-  return isUp(container, task) ? 'started' : 'starting';
+  const condition = taskCondition(task, snapshot);
+  if (hasStopped(condition)) return machine.power ? 'stopped' : 'lost';
+  if (!liveContainer(task, machine)) return isWantedDown(task) ? 'stopped' : 'assigned';
+  const [outage] = nodeConditions(snapshot, machine);
+  if (isWantedDown(task) && (!outage || outage === 'drained')) return 'dismissed';
+  if (outage) return 'surviving';
+  return condition.look === 'running' || task.state === 'running' ? 'started' : 'starting';
 }
-
-/** Returns true if the task still runs, although the leader no longer counts on it. */
-export const isGivenUp = (snapshot: Snapshot, { task, stage }: StoryTask): boolean =>
-  stage === 'stranded' && (isWantedDown(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down');

@@ -1,8 +1,7 @@
 /** Tells which tasks have ended, and how long they stay in the picture. The states are SwarmKit's, and they only move forward. */
 import type { Micros } from '../../../protocol/events.ts';
-import type { Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
+import type { TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
 import { isAbandoned } from '../../../protocol/task-slot.ts';
-import { taskWithId } from '../../state/rows.ts';
 
 /** How long a dead task stays visible, in virtual time. */
 export const GHOST_MICROS: Micros = 8_000_000;
@@ -44,11 +43,6 @@ export function isVisible(task: TaskView, now: Micros): boolean {
   if (task.nodeId !== null && isAbandoned(task)) return false;
   const until = ghostUntil(task);
   return until === null || now < until;
-}
-
-/** Returns the host of the task's replacement. */
-export function replacementHost(snapshot: Snapshot, task: TaskView): string | null {
-  return taskWithId(snapshot, task.successor)?.machine ?? null;
 }
 
 export const isUnplaceable = ({ state, err }: TaskView): boolean => state === 'pending' && err !== '';

@@ -7,6 +7,7 @@ import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import type { Followed } from '../../state/followed.ts';
 import { placeName } from '../canvas/request/step-labels.ts';
+import { conditionOn, liveCondition } from '../canvas/task-condition.ts';
 import { machineOf, stepsSoFar } from './followed-route.ts';
 import { addressOn, type DiagramNode, type DiagramTask, type RouteModel, routeModel } from './route-model.ts';
 
@@ -62,7 +63,7 @@ function callerTile(snapshot: Snapshot, caller: Place, ref: ObjectRef, { network
     fullName: party?.name ?? t`The sender of the request`,
     address: endpoint && addressOn(endpoint, network?.name),
     isGone: false,
-    isOld: false,
+    condition: party ? conditionOn(party.machine, ref, snapshot) : liveCondition(undefined),
     guest: {
       hueIndex: snapshot.services.find(({ id }) => id === party?.service)?.hueIndex ?? NO_SERVICE,
       isAttached: party !== null && network?.isMesh === false,

@@ -8,7 +8,7 @@ import type { BalancerView, EndpointView, LoadFailure, LoadView, OverlayView } f
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { withoutIds } from '../../../protocol/task-slot.ts';
 import { Popover } from '../../components/popover.tsx';
-import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
+import { NO_SERVICE } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { serviceWithId } from '../../state/rows.ts';
@@ -16,11 +16,14 @@ import { BackendList } from '../canvas/backends/backend-list.tsx';
 import { backendsOf, isListed } from '../canvas/backends/backends.ts';
 import { gapsOf } from '../canvas/backends/gossip-gap.ts';
 import { useElementSize } from '../canvas/element-size.ts';
+import { TASK_SURFACE } from '../canvas/hue-style.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { useNetworkColour } from '../canvas/request/network-colour.ts';
 import { openPorts } from '../canvas/request/published-ports.ts';
+import { conditionOn, troubleWord } from '../canvas/task-condition.ts';
 import { useShortNames } from '../canvas/task-names.ts';
+import { useTaskStyle } from '../parts/task-style.ts';
 import { gapSentences, membershipSentences } from './gossip-text.ts';
 import { useHighlight } from './highlight.ts';
 import { LoadMeter, rateText } from './load-meter.ts';
@@ -210,8 +213,6 @@ interface MembersProps {
 }
 
 function Members({ snapshot, network, label, balancers, endpoints, rates }: MembersProps) {
-  const theme = useCluster((state) => state.theme);
-  const highlight = useHighlight();
   const shorten = useShortNames();
   const count = endpoints.length - MAX_CONTAINERS;
   if (balancers.length + endpoints.length === 0) return null;
@@ -221,31 +222,38 @@ function Members({ snapshot, network, label, balancers, endpoints, rates }: Memb
       {balancers.map((balancer) => (
         <Balancer key={balancer.key} snapshot={snapshot} balancer={balancer} label={shorten(balancer.name)} />
       ))}
-      {endpoints.slice(0, MAX_CONTAINERS).map((endpoint) => {
-        const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
-        const { fill, edge, ink } = serviceIdentity(
-          serviceWithId(snapshot, endpoint.service)?.hueIndex ?? NO_SERVICE,
-          theme,
-        );
-        const rate = rates.get(endpoint.container);
-        return (
-          <button
-            key={ref}
-            type="button"
-            {...objectProps(ref)}
-            data-hint={t`A container, with its address on this network`}
-            style={{ background: fill, borderColor: edge, color: ink }}
-            className={`flex h-6 items-center gap-1.5 rounded-control border px-1.5 text-caption whitespace-nowrap phone:h-11 ${highlight(ref)}`}
-          >
-            <b>{shorten(withoutIds(endpoint.name))}</b>
-            <span className="font-mono">{endpoint.interfaces.find((one) => one.network === network)?.address}</span>
-            {endpoint.service !== null && endpoint.binding !== 'enabled' && <span>{t`no new connections`}</span>}
-            {rate !== undefined && <b>{rateText(rate)}</b>}
-          </button>
-        );
-      })}
+      {endpoints.slice(0, MAX_CONTAINERS).map((endpoint) => (
+        <Member key={endpoint.container} snapshot={snapshot} network={network} endpoint={endpoint} rates={rates} />
+      ))}
       {count > 0 && <span className="text-caption text-t2">{t`+${count} more`}</span>}
     </div>
+  );
+}
+
+type MemberProps = Pick<MembersProps, 'snapshot' | 'network' | 'rates'> & { endpoint: EndpointView };
+
+function Member({ snapshot, network, endpoint, rates }: MemberProps): JSX.Element {
+  const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
+  const condition = conditionOn(endpoint.machine, ref, snapshot);
+  const hueIndex = serviceWithId(snapshot, endpoint.service)?.hueIndex ?? NO_SERVICE;
+  const highlight = useHighlight();
+  const shorten = useShortNames();
+  const trouble = troubleWord(condition);
+  const rate = rates.get(endpoint.container);
+  return (
+    <button
+      type="button"
+      {...objectProps(ref)}
+      data-hint={t`A container, with its address on this network`}
+      style={useTaskStyle({ look: condition.look, hueIndex }, 'line')}
+      className={`flex h-6 items-center gap-1.5 px-1.5 text-caption whitespace-nowrap phone:h-11 ${TASK_SURFACE} ${highlight(ref)}`}
+    >
+      <b>{shorten(withoutIds(endpoint.name))}</b>
+      <span className="font-mono">{endpoint.interfaces.find((one) => one.network === network)?.address}</span>
+      {trouble && <span className="text-(--state-ink)">{trouble}</span>}
+      {endpoint.service !== null && endpoint.binding !== 'enabled' && <span>{t`no new connections`}</span>}
+      {rate !== undefined && <b>{rateText(rate)}</b>}
+    </button>
   );
 }
 

@@ -4,21 +4,23 @@ import { Check, Crown, Globe, Laptop, Package, SquareTerminal, X } from 'lucide-
 import { type CSSProperties, type JSX, useEffect, useRef } from 'react';
 import { targetName } from '../../../diagnosis/requests/names.ts';
 import type { Route } from '../../../diagnosis/requests/route.ts';
-import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { NO_SERVICE } from '../../look/identity.ts';
 import type { Followed } from '../../state/followed.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { CallMarks, callMarksWidth } from '../canvas/backends/backend-list.tsx';
 import { BackendStrip } from '../canvas/backends/backend-strip.tsx';
 import { latestCalls } from '../canvas/backends/calls.ts';
 import { lengthOf, pointAlong } from '../canvas/geometry.ts';
+import { TASK_SURFACE } from '../canvas/hue-style.ts';
 import { jagged } from '../canvas/jagged.ts';
 import { conditionNote } from '../canvas/node-condition.ts';
 import { ConditionLabel, DEAD_NODE } from '../canvas/node-symbol.tsx';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { useNetworkColour } from '../canvas/request/network-colour.ts';
 import RequestLayer from '../canvas/request/request-layer.tsx';
+import { hasStopped, troubleWord } from '../canvas/task-condition.ts';
 import { nameLines, useShortNames } from '../canvas/task-names.ts';
+import { useTaskStyle } from '../parts/task-style.ts';
 import { tileRef } from './followed-model.ts';
 import { useHighlight } from './highlight.ts';
 import {
@@ -30,7 +32,7 @@ import {
   type RouteLayout,
   riftOf,
 } from './route-layout.ts';
-import type { RouteModel } from './route-model.ts';
+import type { DiagramTask, RouteModel } from './route-model.ts';
 import { DnsRecords, PathNotes } from './route-notes.tsx';
 import { useSendRequest } from './send-request.ts';
 import { restShare, stepLines } from './step-lines.ts';
@@ -439,8 +441,6 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
     more,
     label,
   } = layout;
-  const theme = useCluster((world) => world.theme);
-  const highlight = useHighlight();
   const sendRequest = useSendRequest();
   const isEntry = route?.entry === node;
   const { port } = model;
@@ -518,70 +518,76 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
           {model.subject ? t`Virtual IP` : 'VIP'}
         </p>
       )}
-      {tasks.map(({ task, box }) => {
-        const identity = serviceIdentity((task.guest ?? model.service)?.hueIndex ?? NO_SERVICE, theme);
-        const isChosen = task.ref === route?.task?.ref;
-        const hasAnswered = isChosen && route?.status === 'answered';
-        const isLost = task.isGone;
-        const fill = task.isStarting
-          ? { background: `color-mix(in srgb, ${identity.fill} 22%, var(--card))` }
-          : { background: identity.fill, color: identity.ink };
-        const paint = isLost ? {} : { ...fill, borderColor: identity.edge };
-        const progress = task.news ?? (task.guest ? t`caller` : task.isStarting ? t`starting` : '');
-        const note = task.isGone
-          ? t`not running`
-          : task.isOld
-            ? t`old container`
-            : hasAnswered
-              ? t`answered`
-              : progress;
-        const own = model.calls.filter((call) => task.ref === `task:${call.task}`);
-        const spare = box.w - 10 - task.name.length * NAME_CHARACTER_WIDTH;
-        const calls = latestCalls(own, [3, 2].find((most) => callMarksWidth(latestCalls(own, most)) <= spare) ?? 1);
-        const nameWidth = box.w - callMarksWidth(calls);
-        const lines = nameLines(task.name, Math.floor((nameWidth - 8) / NAME_CHARACTER_WIDTH), box.h >= 32);
-        const isNoteBelow =
-          box.h >= 18 + 14 * lines.length && box.w >= Math.max(76, note.length * NOTE_CHARACTER_WIDTH);
-        const isNoteBeside = !isNoteBelow && notesWidth([note]) <= spare - callMarksWidth(calls) + SYMBOL_WIDTH / 2;
-        // A client of a published port never meets the tasks' addresses.
-        const hasAddress = port === null && box.h >= 42 + 14 * lines.length && box.w >= 90;
-        return (
-          <button
-            key={task.ref}
-            type="button"
-            data-hint={task.fullName}
-            aria-current={isChosen || undefined}
-            {...objectProps(task.ref)}
-            style={{ ...place(box), ...paint }}
-            className={`flex items-center justify-center rounded-control border px-1 ${isNoteBeside ? 'gap-1.5' : 'flex-col'} ${task.isStarting ? 'border-dashed' : ''} ${isLost ? 'border-dashed border-danger bg-stage text-danger' : ''} ${highlight(task.ref)}`}
-          >
-            <b
-              className={`flex items-center gap-0.5 whitespace-pre ${box.h >= 40 && nameWidth >= task.name.length * 9.5 ? 'text-large' : 'text-small/3.5'}`}
-            >
-              {lines.join('\n')}
-              <CallMarks calls={calls} />
-            </b>
-            {hasAddress && task.address && <code className="text-caption/3.5">{task.address}</code>}
-            {note && (
-              <span
-                className={
-                  isNoteBelow || isNoteBeside
-                    ? 'flex items-center gap-0.5 text-caption/3.5 whitespace-nowrap'
-                    : 'sr-only'
-                }
-              >
-                {hasAnswered && !isLost && <Check size={13} strokeWidth={3} aria-hidden="true" />}
-                {note}
-              </span>
-            )}
-          </button>
-        );
-      })}
+      {tasks.map(({ task, box }) => (
+        <TaskButton key={task.ref} task={task} box={box} model={model} route={route} />
+      ))}
       {more && (
         <p style={place(more.box)} className="pointer-events-none grid place-items-center text-small text-t2">
           {t`+${count} more`}
         </p>
       )}
     </>
+  );
+}
+
+/** What is wrong with a task says more than the request's answer, and that more than the story. */
+function noteOf({ isGone, condition, news, guest }: DiagramTask, hasAnswered: boolean): string {
+  const { look } = condition;
+  if (isGone || hasStopped(condition)) return t`not running`;
+  if (look === 'stranded') return t`old container`;
+  const progress = news ?? (guest ? t`caller` : look === 'starting' ? t`starting` : '');
+  return troubleWord(condition) || (hasAnswered ? t`answered` : progress);
+}
+
+function TaskButton({
+  task,
+  box,
+  model,
+  route,
+}: Pick<Props, 'model' | 'route'> & { task: DiagramTask; box: Box }): JSX.Element {
+  const { look, belief } = task.condition;
+  const highlight = useHighlight();
+  const paint = useTaskStyle({ look, hueIndex: (task.guest ?? model.service)?.hueIndex ?? NO_SERVICE }, 'line');
+  const isChosen = task.ref === route?.task?.ref;
+  const note = noteOf(task, isChosen && route?.status === 'answered');
+  const own = model.calls.filter((call) => task.ref === `task:${call.task}`);
+  const spare = box.w - 10 - task.name.length * NAME_CHARACTER_WIDTH;
+  const calls = latestCalls(own, [3, 2].find((most) => callMarksWidth(latestCalls(own, most)) <= spare) ?? 1);
+  const nameWidth = box.w - callMarksWidth(calls);
+  const lines = nameLines(task.name, Math.floor((nameWidth - 8) / NAME_CHARACTER_WIDTH), box.h >= 32);
+  const isNoteBelow = box.h >= 18 + 14 * lines.length && box.w >= Math.max(76, note.length * NOTE_CHARACTER_WIDTH);
+  const isNoteBeside = !isNoteBelow && notesWidth([note]) <= spare - callMarksWidth(calls) + SYMBOL_WIDTH / 2;
+  // A client of a published port never meets the tasks' addresses.
+  const hasAddress = model.port === null && box.h >= 42 + 14 * lines.length && box.w >= 90;
+  return (
+    <button
+      type="button"
+      data-hint={[task.fullName, belief].filter(Boolean).join(' · ')}
+      aria-current={isChosen || undefined}
+      {...objectProps(task.ref)}
+      style={{ ...place(box), ...paint }}
+      data-look={look}
+      className={`flex items-center justify-center px-1 ${TASK_SURFACE} ${isNoteBeside ? 'gap-1.5' : 'flex-col'} ${highlight(task.ref)}`}
+    >
+      <b
+        className={`flex items-center gap-0.5 whitespace-pre ${box.h >= 40 && nameWidth >= task.name.length * 9.5 ? 'text-large' : 'text-small/3.5'}`}
+      >
+        {lines.join('\n')}
+        <CallMarks calls={calls} />
+      </b>
+      {hasAddress && task.address && <code className="text-caption/3.5">{task.address}</code>}
+      {note && (
+        <span
+          className={
+            isNoteBelow || isNoteBeside
+              ? 'flex items-center gap-0.5 text-caption/3.5 whitespace-nowrap text-(--state-ink)'
+              : 'sr-only'
+          }
+        >
+          {note === t`answered` && <Check size={13} strokeWidth={3} aria-hidden="true" />}
+          {note}
+        </span>
+      )}
+    </button>
   );
 }

@@ -1,5 +1,6 @@
 /** Collects what the picture of a route shows: the nodes, their port, and the tasks that could answer. */
 
+import { t } from '@lingui/core/macro';
 import { containerName } from '../../../diagnosis/requests/names.ts';
 import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
@@ -11,7 +12,9 @@ import { type Call, callsOf } from '../canvas/backends/calls.ts';
 import { findList, isUnbalanced, type ListId, subjectOf } from '../canvas/backends/subject.ts';
 import { type NodeCondition, nodeConditions } from '../canvas/node-condition.ts';
 import { isOffOverlay, otherProblems } from '../canvas/node-problems.ts';
+import { nodeStatus } from '../canvas/node-status.ts';
 import { openPorts, unlistedPorts } from '../canvas/request/published-ports.ts';
+import { conditionOn, type TaskCondition } from '../canvas/task-condition.ts';
 import { type Shorten, shortener } from '../canvas/task-names.ts';
 import { directCalls, formerRoute, reachedAddress } from './direct-calls.ts';
 
@@ -24,11 +27,8 @@ export interface DiagramTask {
   address?: string;
   /** Its container no longer runs; it is shown because the request was sent to it. */
   isGone: boolean;
-  /** Its container runs, but the managers have marked its node Down or removed it. */
-  isOld: boolean;
-  /** No load balancer may use it yet, for example because its health check has not passed. */
-  isStarting?: boolean;
-  /** Its stage in the current story. */
+  condition: TaskCondition;
+  /** Its stage in the current story, or that its node has been removed. */
   news?: string;
   /** Set for a caller or a story's task that could not answer. `isAttached` says that it sends on the picture's network. */
   guest?: { hueIndex: number; isAttached: boolean };
@@ -105,11 +105,13 @@ export function routeModel(
     .map((machine): DiagramNode => {
       const isBlocked = machine.closedPorts.some((one) => one.port === port && one.protocol === 'tcp');
       const isOpen = machine.power && !isBlocked && open.get(machine.name)?.some((one) => one.port === port);
+      const isManager = machine.raft !== null || machine.isLeader;
+      const tone = isManager && nodeStatus(machine, nodeOfMachine(snapshot, machine.name), snapshot).tone;
       let tasks: DiagramTask[] | undefined;
       return {
         name: machine.name,
-        isLeader: machine.power && machine.isLeader,
-        isCandidate: machine.power && machine.raft?.role === 'candidate',
+        isLeader: tone === 'leader',
+        isCandidate: tone === 'candidate',
         conditions: nodeConditions(snapshot, machine),
         problems: otherProblems(snapshot, machine),
         isOffOverlay: isOffOverlay(snapshot, machine),
@@ -147,8 +149,6 @@ export const addressOn = ({ interfaces }: EndpointView, network?: string): strin
 const refOf = ({ task, container }: EndpointView): ObjectRef => (task ? `task:${task}` : `container:${container}`);
 const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
-const isDown = (snapshot: Snapshot, { name }: MachineView): boolean => nodeOfMachine(snapshot, name)?.state === 'down';
-
 function tasksOn(
   snapshot: Snapshot,
   machine: MachineView,
@@ -158,16 +158,15 @@ function tasksOn(
   network?: string,
 ): DiagramTask[] {
   const names = (fullName: string): Pick<DiagramTask, 'name' | 'fullName'> => ({ name: shorten(fullName), fullName });
-  const isOld = ({ task }: EndpointView): boolean =>
-    Boolean(task) && snapshot.nodes.length > 0 && (isDown(snapshot, machine) || !nodeOfMachine(snapshot, machine.name));
+  const isRemoved = snapshot.nodes.length > 0 && !nodeOfMachine(snapshot, machine.name);
   const tasks = (machine.power ? endpoints : []).map(
     (endpoint): DiagramTask => ({
       ref: refOf(endpoint),
       ...names(withoutIds(endpoint.name)),
       address: addressOn(endpoint, network),
       isGone: false,
-      isOld: isOld(endpoint),
-      isStarting: endpoint.task !== null && endpoint.binding === 'none',
+      condition: conditionOn(machine.name, refOf(endpoint), snapshot),
+      ...(isRemoved && endpoint.task !== null && { news: t`old container` }),
     }),
   );
   for (const chosen of [route?.task, route?.retry?.lost.task])
@@ -177,7 +176,7 @@ function tasksOn(
         ...names(chosen.name),
         address: chosen === route?.task ? reachedAddress(route) : undefined,
         isGone: true,
-        isOld: false,
+        condition: conditionOn(machine.name, chosen.ref, snapshot),
       });
   return tasks.sort((a, b) => compareNames(a.name, b.name));
 }

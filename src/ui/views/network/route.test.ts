@@ -169,7 +169,7 @@ describe('the picture of a request', () => {
       name: `web.${slot}`,
       fullName: `web.${slot}`,
       isGone: false,
-      isOld: false,
+      condition: { look: 'running' as const, states: [] },
     }));
     const extra = Array.from({ length: 197 }, (_, index) => ({ ...model.nodes[1]!, name: `extra${index}` }));
     const nodes = [...extra, ...model.nodes].map((node) => ({ ...node, tasks: [...filler, ...node.tasks] }));

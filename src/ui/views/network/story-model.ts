@@ -5,7 +5,8 @@ import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { nameOf, withoutIds } from '../../../protocol/task-slot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { machineNamed, serviceWithId } from '../../state/rows.ts';
-import { isGivenUp, type StoryTask, storyTasks, subjectServices, type TaskStage } from '../canvas/story-tasks.ts';
+import { type StoryTask, storyTasks, subjectServices, type TaskStage } from '../canvas/story-tasks.ts';
+import { conditionOn, taskCondition } from '../canvas/task-condition.ts';
 import { shortener } from '../canvas/task-names.ts';
 import type { DiagramNode, DiagramTask, RouteModel } from './route-model.ts';
 
@@ -32,8 +33,7 @@ export function withStoryTasks(snapshot: Snapshot, model: RouteModel): RouteMode
     name: shorten(nameOf(task)),
     fullName: nameOf(task),
     isGone: stage === 'lost' || stage === 'stopped',
-    isOld: isGivenUp(snapshot, { task, stage }),
-    isStarting: stage === 'assigned' || stage === 'starting',
+    condition: taskCondition(task, snapshot),
     guest: { hueIndex: serviceWithId(snapshot, task.serviceId)?.hueIndex ?? NO_SERVICE, isAttached: false },
   });
   const nodes = model.nodes.map((node): DiagramNode => {
@@ -55,15 +55,31 @@ function withSurvivors(snapshot: Snapshot, model: RouteModel): RouteModel {
   const nodes = model.nodes.map((node): DiagramNode => {
     const machine = machineNamed(snapshot, node.name);
     const others = (machine?.power ? machine.containers : []).flatMap(({ taskId, state, name }): DiagramTask | [] => {
-      if (!taskId || state !== 'running' || node.tasks.some(({ ref }) => ref === `task:${taskId}`)) return [];
-      const [fullName, news] = [withoutIds(name), stageText('stranded')];
+      if (
+        !taskId ||
+        (state !== 'running' && state !== 'paused') ||
+        node.tasks.some(({ ref }) => ref === `task:${taskId}`)
+      )
+        return [];
+      const [fullName, news] = [withoutIds(name), stageText('surviving')];
       const guest = { hueIndex: NO_SERVICE, isAttached: false };
-      return { ref: `task:${taskId}`, name: fullName, fullName, isGone: false, isOld: false, guest, news };
+      const ref = `task:${taskId}` as const;
+      return {
+        ref,
+        name: fullName,
+        fullName,
+        isGone: false,
+        condition: conditionOn(node.name, ref, snapshot),
+        guest,
+        news,
+      };
     });
     return {
       ...node,
       tasks: [
-        ...node.tasks.map((tile) => (tile.isStarting ? tile : { ...tile, news: stageText('stranded') })),
+        ...node.tasks.map((tile) =>
+          tile.condition.look === 'starting' ? tile : { ...tile, news: stageText('surviving') },
+        ),
         ...others,
       ],
     };
@@ -75,7 +91,7 @@ function stageText(stage: TaskStage): string {
   const texts: Record<TaskStage, string> = {
     lost: t`not running`,
     stopped: t`not running`,
-    stranded: t`still running`,
+    surviving: t`still running`,
     dismissed: t`to be stopped`,
     unplaceable: t`new`,
     unplaced: t`new`,

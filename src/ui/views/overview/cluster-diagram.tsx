@@ -1,11 +1,12 @@
 /**
- * Draws a layout. From back to front: Raft band or islands, cards, lines, tiles and labels, flights. Each part names its `data-layer`
- * and each control its `data-control`, so that a lesson can hide them without moving anything.
+ * Draws a layout. From back to front: the areas behind the cards, cards, lines, tiles and labels, flights. Each part names its
+ * `data-layer` and each control its `data-control`, so that a lesson can hide them without moving anything.
  */
 
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import { type CSSProperties, type JSX, Suspense, useCallback, useEffect, useMemo, useRef } from 'react';
+import { type JSX, Suspense, useCallback, useEffect, useMemo, useRef } from 'react';
+import type { ObjectRef } from '../../../protocol/events.ts';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
@@ -14,37 +15,35 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useGoalFlags } from '../../state/goal-flags.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { allowFewerSnapshots } from '../../state/snapshot-pace.ts';
-import type { Measure } from '../canvas/geometry.ts';
+import { boxStyle, type Measure } from '../canvas/geometry.ts';
 import { GoalFlagText } from '../canvas/goals/goal-flag-text.tsx';
 import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
 import type { Moment } from '../canvas/marks/sprite.ts';
-import { useActionInSight } from './action-in-sight.ts';
-import { NodeCard } from './cards/node-card.tsx';
-import { RegistryBar } from './cards/registry-bar.tsx';
-import { TaskTile } from './cards/task-tile.tsx';
+import { OverviewCard, OverviewTile } from './cards/overview-card.tsx';
 import { useTileMotion } from './cards/tile-motion.ts';
 import { ZoneFrames } from './cards/zone-frames.tsx';
-import { boxStyle, labelsOf, type StandingLabels } from './labels/label.ts';
+import { labelsOf, type StandingLabels } from './labels/label.ts';
 import { standingLabels } from './labels/standing-labels.ts';
-import { ControlPlaneLabels, SessionLines } from './lane/control-plane.tsx';
-import { Islands, Rifts } from './lane/islands.tsx';
+import { Arcs, RaftBand } from './lane/arcs.tsx';
+import { Islands, Walls } from './lane/islands.tsx';
+import { LaneLabels } from './lane/lane-labels.tsx';
 import { OpenLeader } from './lane/open-leader.tsx';
-import { RaftArcs, RaftBands } from './lane/raft-group.tsx';
-import { nameLineOf, tileInset } from './layout/card-layout.ts';
-import type { Density } from './layout/density.ts';
 import type { Layout } from './layout/layout.ts';
 import type { Tray } from './layout/tray.ts';
 import { markFrame } from './marks/mark-frame.ts';
 import { CutTargets } from './networks/cut-targets.tsx';
-import { ClientLines, NetworkLine, NetworkNames, PortLabel } from './networks/networks.tsx';
+import { NetworkLine, NetworkNames } from './networks/networks.tsx';
+import { ClientLines, PortLabel } from './networks/ports.tsx';
+import { useNodeInSight } from './node-in-sight.ts';
 import { diagramHandlers } from './pointer.ts';
+import type { Subject } from './use-subject.ts';
 import './overview.css';
-import './cards/node-drawings.css';
 
 const FollowedRequest = lazyWithRetry(() => import('./request/followed-request.tsx'));
 
-export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
-  const { model, density, width, height, tray } = layout;
+export function ClusterDiagram(props: { layout: Layout; measure: Measure; subject: Subject }): JSX.Element {
+  const { layout, measure } = props;
+  const { model, width, height, tray, registry } = layout;
   const canKill = useCanFault();
   const hasShells = useCapability('shells');
   const hasTraffic = useCapability('traffic');
@@ -57,81 +56,72 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
   const theme = useCluster((state) => state.theme);
   const hasChosenRequest = useCluster(({ selection }) => selection?.startsWith('flow:') ?? false);
   const flags = useGoalFlags((state) => state.flags);
+  const { refs: subject, isUrgent: hasSubject } = props.subject;
   const labels = useMemo(() => standingLabels(layout, measure, flags), [layout, measure, flags]);
   const compose = useCallback(
-    (moment: Moment) => markFrame({ layout, labels, measure, theme, hasChosenRequest }, moment),
-    [layout, labels, measure, theme, hasChosenRequest],
+    (moment: Moment) => markFrame({ layout, labels, measure, theme, hasChosenRequest, hasSubject }, moment),
+    [layout, labels, measure, theme, hasChosenRequest, hasSubject],
   );
   useMarkLayer(compose, markers, trails);
   useEffect(allowFewerSnapshots, []);
-  useActionInSight(root, layout);
+  useNodeInSight(root, layout);
   useTileMotion(root, layout, reducedMotion);
 
   const cards = [...layout.cards.values()];
   return (
     <div
       ref={root}
-      data-density={density.name}
-      data-pinned={density.isPinned}
-      data-wrapped={layout.rows.length > 1 || undefined}
+      data-sideways={layout.isSideways || undefined}
       data-travelling={model.isSending || undefined}
       data-calmed={model.isCalmed || undefined}
+      data-has-subject={hasSubject || undefined}
       data-following={model.following && true}
       className="overview"
-      style={{ width, height, ...sizesOf(density) }}
+      style={{ width, height }}
       {...diagramHandlers}
     >
-      <RaftBands layout={layout} labels={labels} />
+      <RaftBand layout={layout} />
       <Islands layout={layout} labels={labels} />
       <ZoneFrames layout={layout} measure={measure} canKill={canKill} />
       {!model.raft && !model.following && !hasLesson && hasShells && <NoSwarmHint layout={layout} />}
       {canKill && !model.following && <CutTargets layout={layout} />}
       {cards.map((card) => (
-        <NodeCard key={card.node.name} card={card} density={density} canKill={canKill} />
+        <OverviewCard key={card.node.name} card={card} layout={layout} canKill={canKill} subject={subject} />
       ))}
       <svg role="presentation" width={width} height={height} fill="none" className="overview-lines">
-        <RaftArcs layout={layout} labels={labels} />
-        <SessionLines layout={layout} />
+        <Arcs layout={layout} />
         {hasTraffic && <ClientLines layout={layout} />}
         {model.networks.map((network) => (
           <NetworkLine key={network.id} layout={layout} network={network} />
         ))}
-        <Rifts layout={layout} />
+        <Walls layout={layout} />
         <g ref={trails} />
       </svg>
-      <NetworkNames layout={layout} labels={labels} />
+      <NetworkNames layout={layout} />
       {cards.flatMap((card) =>
         card.ports.map((port) => <PortLabel key={`${card.node.name} ${port.numbers[0]}`} card={card} port={port} />),
       )}
-      {model.registry && layout.rows.map((row) => <RegistryBar key={row.top} layout={layout} row={row} />)}
+      {registry && (
+        <p
+          data-drawing="registry"
+          className="absolute truncate rounded-control bg-card px-2 text-center leading-7 shadow-card"
+          style={boxStyle(registry)}
+        >
+          <b>{t`Registry`}:</b> {model.registry?.join(', ') || t`none of your builds`}
+        </p>
+      )}
       <OpenLeader layout={layout} measure={measure} />
-      {!model.following && <ControlPlaneLabels layout={layout} labels={labels} />}
+      <LaneLabels layout={layout} labels={labels} />
       <NodeFlags labels={labels} />
-      {tray && <PendingTray tray={tray} />}
+      {tray && <PendingTray tray={tray} subject={subject} />}
       <div ref={markers} aria-hidden="true" data-marks className="overview-flights" />
       {model.following && (
         <Suspense fallback={<div aria-busy="true" />}>
-          <FollowedRequest layout={layout} labels={labels} picture={root} />
+          <FollowedRequest layout={layout} labels={labels} />
         </Suspense>
       )}
     </div>
   );
-}
-
-function sizesOf(density: Density): CSSProperties {
-  const sizes = {
-    '--padding': density.padding,
-    '--inset': tileInset(density),
-    '--node-name': density.nodeName,
-    '--status': density.status,
-    '--status-line': density.statusLine,
-    '--task-name': density.taskName,
-    '--name-line': nameLineOf(density),
-    '--task-state': density.taskState,
-    '--label': density.label,
-    '--kill': density.killButton,
-  };
-  return Object.fromEntries(Object.entries(sizes).map(([name, size]) => [name, `${size}px`]));
 }
 
 function NodeFlags({ labels }: { labels: StandingLabels }): JSX.Element | null {
@@ -148,8 +138,14 @@ function NodeFlags({ labels }: { labels: StandingLabels }): JSX.Element | null {
   );
 }
 
-function PendingTray({ tray: { box, title, tiles, more, density } }: { tray: Tray }): JSX.Element {
-  const count = tiles.length + more;
+function PendingTray({
+  tray: { box, title, tiles },
+  subject,
+}: {
+  tray: Tray;
+  subject: readonly ObjectRef[];
+}): JSX.Element {
+  const count = tiles.reduce((sum, { counted }) => sum + (counted?.length ?? 1), 0);
   return (
     // biome-ignore lint/a11y/useSemanticElements: the tray is not a form, so it is no fieldset.
     <div
@@ -157,32 +153,27 @@ function PendingTray({ tray: { box, title, tiles, more, density } }: { tray: Tra
       aria-label={plural(count, { one: '# task without a node', other: '# tasks without a node' })}
       data-layer="tasks"
       className="overview-tray"
-      style={{ left: box.x, top: box.y, width: box.w, height: box.h, ...sizesOf(density) }}
+      style={boxStyle(box)}
     >
       <span>{title}</span>
       {tiles.map((placed) => (
-        <TaskTile key={placed.tile.ref} placed={placed} origin={box} form="chip" canKill={false} />
+        <OverviewTile key={placed.tile.ref} placed={placed} origin={box} canKill={false} subject={subject} />
       ))}
-      {more > 0 && <span>+{more}</span>}
     </div>
   );
 }
 
-function NoSwarmHint({ layout: { left, rows, density, model } }: { layout: Layout }): JSX.Element | null {
+/** On its side, the picture has no room for it, and the terminal's suggestions say the same. */
+function NoSwarmHint({ layout: { title, boxes, model, isSideways } }: { layout: Layout }): JSX.Element | null {
   const first = model.nodes.find(({ tone }) => tone === 'outside');
   // The caption says how to create the first machine, and a host that is off or still in a swarm cannot create one.
-  if (!first && model.nodes.length > 0) return null;
+  if (model.nodes.length > 0 && (!first || isSideways)) return null;
   const node = first?.name ?? '';
   const command = `docker swarm init --advertise-addr ${first?.address}`;
   return (
     <p
-      className="absolute right-3 flex items-center text-t2"
-      style={{
-        left,
-        top: 0,
-        height: rows[0]?.top,
-        fontSize: density.status,
-      }}
+      className="absolute flex items-center text-body text-t2"
+      style={boxStyle({ ...title, h: (boxes[0]?.y ?? 60) - 16 })}
     >
       <span>
         {!first ? (

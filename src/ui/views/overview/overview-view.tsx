@@ -1,6 +1,6 @@
 /** The Overview: the sidebar, and the cluster as cards. A cluster that is too large for cards is shown on the zoomable map instead. */
 
-import { type JSX, type ReactNode, Suspense, useCallback, useMemo } from 'react';
+import { type JSX, type ReactNode, Suspense, useMemo } from 'react';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
@@ -12,32 +12,33 @@ import { useElementSize } from '../canvas/element-size.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { ClusterDiagram } from './cluster-diagram.tsx';
-import { LOW_BELOW } from './layout/density.ts';
-import { type Layout, layoutOverview } from './layout/layout.ts';
+import { layoutOverview } from './layout/layout.ts';
 import { useOverviewModel } from './model/use-model.ts';
-import { extended, ShownList, useWantedList, withRoomBelow } from './networks/open-backends.ts';
+import { ShownList, useWantedList } from './networks/open-backends.ts';
 import { ClientsBar } from './sidebar/clients-card.tsx';
 import { FILE_WIDTH, FileSheet } from './sidebar/file-sheet.tsx';
 import { AddMenu, ServicesBar, ServicesBelow } from './sidebar/services-card.tsx';
 import { Sidebar } from './sidebar/sidebar.tsx';
 import { sidebarWidth } from './sidebar/sidebar-width.ts';
+import { useSubject } from './use-subject.ts';
 
 const ClusterMap = lazyWithRetry(() => import('./map/cluster-map.tsx'));
 const NodeBackends = lazyWithRetry(() => import('./networks/node-backends.tsx'));
 
 /** Below this width the sidebar moves under the picture. */
 const STACKED_BELOW = 720;
-/** In free play, nothing else keeps the services in sight, so a small cluster has its sidebar for longer. */
-const SMALL = { nodes: 5, stackedBelow: 700 } as const;
-/** Kept free when the picture scrolls, so that a scrollbar covers nothing. */
-const SCROLLBAR = 10;
+/** In free play, nothing else keeps the services in sight, so a small cluster has its sidebar for longer. So it has in a low lesson. */
+const SMALL = { nodes: 5, stackedBelow: 700, lowStackedBelow: 590 } as const;
+/** A lower picture needs the room of the Clients bar. */
+const LOW_BELOW = 300;
+/** A picture that is larger in both directions is magnified, in steps of a quarter. */
+const USUAL = { width: 1200, height: 420 } as const;
 /** Kept free under a stacked picture, so that the Clients box is in sight if possible. */
 const CLIENTS_HEIGHT = 50;
 /** A lesson also keeps the first service in sight under a stacked picture. */
 const SERVICE_HEIGHT = { phone: 58, desktop: 38 } as const;
-const MOST_SCREENS = 3;
-/** The list of backends begins to the right of the client line. */
-const LIST_LEFT = 16;
+/** The list of backends keeps clear of the client line. */
+const LIST_MARGIN = 14;
 
 export function Overview(): JSX.Element {
   // The border box includes the scrollbar, so a scrollbar that appears does not change the layout.
@@ -45,6 +46,7 @@ export function Overview(): JSX.Element {
   // Sizes are rounded; one pixel less keeps a fraction from causing a scrollbar.
   const height = rounded - 1;
   const model = useOverviewModel();
+  const subject = useSubject(model);
   const measure = useMeasure();
   const isPhone = useIsPhone();
   const hasLesson = useHasLesson();
@@ -54,7 +56,9 @@ export function Overview(): JSX.Element {
   const isLow = height < LOW_BELOW;
   const isStaged = useGuide((state) => state.stage !== null);
   const isSmall = model !== 'too large' && (model?.nodes.length ?? 0) <= SMALL.nodes;
-  const isStacked = width < (isSmall && !isPhone && !hasLesson && !isStaged ? SMALL.stackedBelow : STACKED_BELOW);
+  const usualBelow = isSmall && !isPhone && !hasLesson && !isStaged ? SMALL.stackedBelow : STACKED_BELOW;
+  const isStacked =
+    width < (isLow && isSmall && hasLesson && !isPhone && !showsFile ? SMALL.lowStackedBelow : usualBelow);
   // Nobody scrolls during a talk, so the services join the bar.
   const hasServiceBar = isStaged && isStacked && !isPhone;
   // In a low picture the bar would hide a quarter of it. A lesson's text points at the bar.
@@ -66,53 +70,50 @@ export function Overview(): JSX.Element {
   const kept = barHeight + (keepsService ? serviceHeight : 0);
   const fileWidth = showsFile ? FILE_WIDTH : 0;
   const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width).width;
-  const layoutAbove = useCallback(
-    (reserved: number) => {
-      if (model === null || model === 'too large' || width === 0) return null;
-      const within = (room: number, touch = isPhone) =>
-        layoutOverview(model, {
-          width: room,
-          height: free - reserved,
-          touch,
-          measure,
-          clients: isStacked ? 'below' : 'left',
-        });
-      const whole = within(width - sidebar);
-      if (isPhone && !showsEnough(whole, free, hasLesson)) return within(width, false) ?? whole;
-      // Pinned cards hold still: the scrollbar takes their margin.
-      const scrolls = whole !== null && !whole.density.isPinned && (isStacked || whole.height > height - reserved);
-      return scrolls && !isPhone ? within(width - sidebar - SCROLLBAR) : whole;
-    },
-    [model, width, height, sidebar, free, isStacked, isPhone, hasLesson, measure],
-  );
+  const zoom = Math.max(1, Math.floor(4 * Math.min((width - sidebar) / USUAL.width, free / USUAL.height)) / 4);
+  const [pictureWidth, pictureHeight] = [Math.floor((width - sidebar) / zoom), Math.floor(free / zoom)];
   const { list: wanted, isAsked } = useWantedList();
-  const listWidth = width - sidebar - LIST_LEFT - SCROLLBAR;
+  const listWidth = pictureWidth - 2 * LIST_MARGIN;
   const listHeight = wanted ? stripHeight(listWidth) + 1 : 0;
-  const closed = useMemo(() => layoutAbove(0), [layoutAbove]);
-  const opened = useMemo(() => {
-    if (!closed || listHeight === 0) return null;
-    const still = closed.height <= free && !closed.model.following ? withRoomBelow(closed, listHeight) : null;
-    if (still) return still;
-    const above = layoutAbove(listHeight);
+  const { layout, hasList } = useMemo(() => {
+    if (model === null || model === 'too large' || width === 0) return { layout: null, hasList: isAsked };
+    const space = {
+      width: pictureWidth,
+      height: pictureHeight,
+      measure,
+      clients: isStacked ? 'below' : 'left',
+    } as const;
+    const opened = layoutOverview(model, { ...space, inset: listHeight }, subject.refs);
     // Only a list that was asked for may make the picture scroll.
-    return isAsked || (above && above.height + listHeight <= free) ? extended(above ?? closed, listHeight) : null;
-  }, [closed, layoutAbove, listHeight, isAsked, free]);
-  const layout = opened ?? closed;
-  const list = opened || (isAsked && width > 0) ? wanted : null;
-  const listInset = list ? listHeight : 0;
+    const hasList = isAsked || listHeight === 0 || (opened !== null && opened.height <= pictureHeight);
+    return { layout: hasList ? opened : layoutOverview(model, space, subject.refs), hasList };
+  }, [model, width, pictureWidth, pictureHeight, isStacked, listHeight, isAsked, measure, subject.refs]);
+  const list = hasList && width > 0 ? wanted : null;
+  const listInset = list ? listHeight * zoom : 0;
+  const backends = list && (
+    <Suspense>
+      <NodeBackends list={list} layout={layout} left={LIST_MARGIN} width={listWidth} inset={kept} />
+    </Suspense>
+  );
 
   const picture = layout ? (
-    <ShownList value={list}>
-      <ClusterDiagram layout={layout} measure={measure} />
-    </ShownList>
+    <div className="relative" style={{ zoom }}>
+      <ShownList value={list}>
+        <ClusterDiagram layout={layout} measure={measure} subject={subject} />
+      </ShownList>
+      {backends}
+    </div>
   ) : (
     model !== null &&
     width > 0 && (
-      <div style={{ height: free - listInset }}>
-        <Suspense fallback={<div aria-busy="true" />}>
-          <ClusterMap />
-        </Suspense>
-      </div>
+      <>
+        <div style={{ height: free - listInset }}>
+          <Suspense fallback={<div aria-busy="true" />}>
+            <ClusterMap />
+          </Suspense>
+        </div>
+        <div style={{ zoom }}>{backends}</div>
+      </>
     )
   );
   return (
@@ -120,7 +121,7 @@ export function Overview(): JSX.Element {
       ref={root}
       data-overview
       style={isStacked ? { scrollPaddingBottom: Math.max(kept, CLIENTS_HEIGHT) + 6 } : undefined}
-      className={`relative h-full overflow-x-hidden bg-stage ${isStacked ? 'overflow-y-auto' : 'flex overflow-y-hidden'} ${keepsService ? 'flex flex-col' : ''}`}
+      className={`relative h-full overflow-x-hidden bg-stage [scrollbar-width:none] ${isStacked ? 'overflow-y-auto' : 'flex overflow-y-hidden'} ${keepsService ? 'flex flex-col' : ''}`}
     >
       {!isStacked && showsFile && (
         <div className="flex-none overflow-y-auto py-2 pl-3" style={{ width: fileWidth }}>
@@ -130,21 +131,18 @@ export function Overview(): JSX.Element {
       {!isStacked && <Sidebar {...sidebarWidth(width)} height={height} />}
       <div
         className={
-          isStacked ? 'relative isolate shrink-0 grow' : 'relative min-w-0 flex-1 overflow-x-hidden overflow-y-auto'
+          isStacked
+            ? 'relative isolate shrink-0 grow'
+            : 'relative min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]'
         }
         style={keepsService ? { minHeight: free } : undefined}
       >
         {picture}
-        {list && (
-          <Suspense>
-            <NodeBackends list={list} layout={layout} left={LIST_LEFT} width={listWidth} inset={kept} />
-          </Suspense>
-        )}
         {!isStacked && <ScrollCue />}
       </div>
       {isStacked && width > 0 && (
         <>
-          <ScrollCue inset={kept + (layout && layout.height > free ? listInset : 0)} />
+          <ScrollCue inset={kept + (layout && layout.height > pictureHeight ? listInset : 0)} />
           <BelowPicture kept={keepsService ? kept : null}>
             <div
               className={`flex gap-1.5 bg-stage px-2 py-0.5 ${barHeight > 0 && !keepsService ? 'sticky bottom-0 z-1' : ''}`}
@@ -182,13 +180,4 @@ function BelowPicture({ kept, children }: { kept: number | null; children: React
       {children}
     </div>
   );
-}
-
-/**
- * Decides whether a phone can afford buttons for fingers: they must leave a row of cards in sight, and the other rows within
- * a few screens. A lesson's text points at the picture, so it needs all of it.
- */
-function showsEnough(layout: Layout | null, height: number, hasLesson: boolean): boolean {
-  if (hasLesson) return layout !== null && layout.height <= height && layout.density.task !== 'cell';
-  return layout === null || ((layout.rows[0]?.bottom ?? 0) <= height && layout.height <= MOST_SCREENS * height);
 }

@@ -20,7 +20,7 @@ const isAction = (event: MouseEvent): boolean => targetOf(event)?.closest('[data
 let clickedNode: string | undefined;
 
 export const diagramHandlers: DOMAttributes<HTMLElement> = {
-  // A click opens the inspector, which moves the cards. The second click of a double click must not hit what has moved under it.
+  // A double click on a card opens its terminal, whatever the second click falls on.
   onClickCapture(event) {
     if (event.detail < 2) {
       clickedNode = isAction(event) ? undefined : targetOf(event)?.closest<HTMLElement>('[data-node]')?.dataset.node;

@@ -6,6 +6,7 @@ import { objectId } from '../../narration/event-subjects.ts';
 import { machineNamed, nodeOfMachine, serviceWithId } from '../../state/rows.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
 import { withoutStack } from '../canvas/short-names.ts';
+import { type TaskCondition, taskCondition } from '../canvas/task-condition.ts';
 import { hasEnded, isWantedDown } from '../canvas/task-states.ts';
 import type { TasksByHost } from './counted-tasks.ts';
 import type { Placement, RankedNode } from './placement.ts';
@@ -16,8 +17,10 @@ export interface Block {
   label: string;
   /** Null for another service than the one being placed. */
   hueIndex: number | null;
-  /** `lost`: listed on a node without power. `old`: its desired state is Shutdown or Remove, so it is not counted. */
-  status?: 'lost' | 'old';
+  /** Absent in a decision, which shows what the scheduler counted at that time. */
+  condition?: TaskCondition | undefined;
+  /** `old`: its desired state is Shutdown or Remove, so it is not counted. */
+  status?: 'old';
   /** It was created during the current story. */
   isNew?: boolean;
 }
@@ -48,6 +51,12 @@ export function blockOf(task: TaskView, snapshot: Snapshot): Block {
   };
 }
 
+export const presentBlock = (task: TaskView, snapshot: Snapshot): Block => ({
+  ...blockOf(task, snapshot),
+  condition: taskCondition(task, snapshot),
+  ...(isWantedDown(task) && { status: 'old' }),
+});
+
 const filterTitle = (filter: string): string => t`Filter: ${filter}`;
 const countText = (count: number): string => plural(count, { one: '# task', other: '# tasks' });
 
@@ -58,14 +67,16 @@ export function presentColumns(snapshot: Snapshot, hosts: readonly string[], cou
     const machine = machineNamed(snapshot, host)!;
     const tasks = counted.get(host) ?? [];
     const isNotable = snapshot.story?.nodes.includes(host) || nodeProblems(snapshot, machine).length > 0;
+    let blocks: Block[] | undefined;
     return {
       host,
-      blocks: [
-        ...tasks.map((task): Block => ({ ...blockOf(task, snapshot), ...(!machine.power && { status: 'lost' }) })),
-        ...old
-          .filter((task) => task.machine === host)
-          .map((task): Block => ({ ...blockOf(task, snapshot), status: 'old' })),
-      ],
+      // Only a dozen of a thousand columns are drawn.
+      get blocks() {
+        blocks ??= [...tasks, ...old.filter((task) => task.machine === host)].map((task) =>
+          presentBlock(task, snapshot),
+        );
+        return blocks;
+      },
       standing: 'none',
       figures:
         tasks.length === 0 && old.some((task) => task.machine === host)
@@ -120,7 +131,7 @@ export function decisionColumns(
       const isFirst = rejected.find(({ filter }) => filter === rejection?.filter)?.node === host;
       return {
         host,
-        blocks: isOrigin ? [{ ...blockOf(replaced, snapshot), status: 'old' }] : [],
+        blocks: isOrigin ? [presentBlock(replaced, snapshot)] : [],
         standing: 'rejected',
         figures: counted.has(host) ? countText(counted.get(host)!.length) : '',
         verdict: t`Ruled out`,

@@ -9,8 +9,10 @@ import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
 import { PowerButton } from '../canvas/controls/power-button.tsx';
 import { dispatcherOf } from '../canvas/dispatcher-of.ts';
 import { nodeConditions } from '../canvas/node-condition.ts';
+import { beliefOf } from '../canvas/node-line.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
-import { ConditionLabel, DEAD_NODE } from '../canvas/node-symbol.tsx';
+import { nodeStatus } from '../canvas/node-status.ts';
+import { BeliefLabel, ConditionLabel, DEAD_NODE } from '../canvas/node-symbol.tsx';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import type { Column } from './columns.ts';
 
@@ -40,8 +42,10 @@ export function NodeBase({ snapshot, column, isPast, isRoomy }: Props): JSX.Elem
     !isCountdownIdle(node, snapshot) &&
     node?.silence;
   const seconds = silence ? Math.max(0, Math.ceil((silence.downAt - snapshot.now) / 1e6)) : null;
-  const role = dispatcherOf(snapshot) === name ? t`Leader` : node?.role === 'manager' ? t`Manager` : t`Worker`;
-  const isUnnoticed = !isPast && standing !== 'none' && standing !== 'rejected' && conditions.length > 0;
+  // A condition or a problem stands below the name, and already says why a node has no role.
+  const { role, tone } = nodeStatus(machine, node, snapshot);
+  // "Marked Down" is among the conditions.
+  const belief = isPast || node?.state === 'down' ? null : beliefOf(machine, node, snapshot);
   const look =
     !power && !isPast
       ? DEAD_NODE
@@ -59,7 +63,7 @@ export function NodeBase({ snapshot, column, isPast, isRoomy }: Props): JSX.Elem
         >
           {name}
         </button>
-        {isRoomy && !isPast && <span className="mr-auto text-caption text-t2">{role}</span>}
+        {isRoomy && !isPast && <span className="mr-auto text-caption text-t2">{tone !== 'failed' && role}</span>}
         {isRoomy && canKill && !isPast && (
           <PowerButton
             size="small"
@@ -79,7 +83,7 @@ export function NodeBase({ snapshot, column, isPast, isRoomy }: Props): JSX.Elem
               <ConditionLabel key={condition} condition={condition} />
             ))}
             {problem && <b className="text-danger">{problem}</b>}
-            {isUnnoticed && t`still listed as Ready`}
+            {belief && <BeliefLabel text={belief.wordings.at(isRoomy ? 0 : -1)!} hint={belief.hint} />}
           </p>
         )}
         {figures && <p className="text-t2">{figures}</p>}

@@ -9,7 +9,7 @@ import { type Block, type Column, mostTelling } from './columns.ts';
 import { NodeBase } from './node-base.tsx';
 import { runAt } from './runs.ts';
 import type { Stage } from './subject.ts';
-import { NAMED_HEIGHT, TaskBlock, TaskStack } from './task-stack.tsx';
+import { NAMED_HEIGHT, TaskBlock, TaskStack, tagOf } from './task-stack.tsx';
 
 const COLUMN = { least: 108, roomy: 185, most: 300 } as const;
 const ROWS_BELOW = 540;
@@ -50,7 +50,11 @@ export function Picture({ snapshot, columns, total, waiting, note, next, stage, 
   const measure = useMeasure();
   const drawn = [...kept.flatMap(({ blocks }) => blocks.slice(-MOST_MEASURED)), ...waiting.slice(0, 1)];
   const namesFit = (size: number, spare: number): boolean =>
-    drawn.every(({ label, status }) => measure(label, size, 700) + (status ? TAG_WIDTH : spare) <= pitch * 0.92 - 16);
+    drawn.every(
+      (block) =>
+        measure(block.label, size, 700) + (tagOf(block) ? measure(tagOf(block), 12, 400) + 6 : spare) <=
+        pitch * 0.92 - 16,
+    );
   const namedHeight = namesFit(12, 0) ? NAMED_HEIGHT.oneLine : NAMED_HEIGHT.twoLines;
   const free = height - HEADROOM;
   const unit = Math.min(

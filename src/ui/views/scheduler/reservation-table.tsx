@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { TaskView } from '../../../protocol/snapshot.ts';
-import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
+import { NO_SERVICE } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import {
   amountText,
@@ -14,7 +14,10 @@ import {
   shareText,
 } from '../../state/reservations.ts';
 import { serviceWithId, taskName } from '../../state/rows.ts';
+import { TASK_SURFACE } from '../canvas/hue-style.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
+import { taskCondition } from '../canvas/task-condition.ts';
+import { useTaskStyle } from '../parts/task-style.ts';
 import { NodeName } from './node-table.tsx';
 
 /** A larger cluster shows its fullest nodes. */
@@ -110,17 +113,16 @@ function ShareCell({ reservation, tasks }: { reservation: Reservation; tasks: re
 /** One task's reservation, on the scale of a node's capacity. */
 function Share({ task, of }: { task: TaskView; of: Reservation }): JSX.Element | null {
   const hueIndex = useCluster(({ snapshot }) => serviceWithId(snapshot, task.serviceId)?.hueIndex ?? NO_SERVICE);
-  const theme = useCluster((state) => state.theme);
-  const { fill, edge, ink } = serviceIdentity(hueIndex, theme);
+  const look = useCluster(({ snapshot }) => (snapshot ? taskCondition(task, snapshot).look : 'pending'));
+  const paint = useTaskStyle({ look, hueIndex }, 'line');
   const amount = task.reservations?.[of.resource === 'cpu' ? 'nanoCpus' : 'memoryBytes'];
   if (!amount) return null;
-  const paint = task.state === 'pending' ? { outlineStyle: 'dashed' as const } : { background: fill, color: ink };
   return (
     <div
       {...objectProps(`task:${task.id}`)}
       data-hint={`${taskName(task)}: ${amountText(of.resource, amount)}`}
-      className="@container h-6 rounded-control text-center text-caption/6 font-semibold outline -outline-offset-1 in-data-compact:h-3.5 in-data-compact:leading-3.5"
-      style={{ width: `${100 * Math.min(1, amount / of.capacity)}%`, outlineColor: edge, ...paint }}
+      className={`@container h-6 text-center text-caption/5.5 font-semibold in-data-compact:h-3.5 in-data-compact:leading-3 ${TASK_SURFACE}`}
+      style={{ width: `${100 * Math.min(1, amount / of.capacity)}%`, ...paint }}
     >
       <p className="truncate @max-[56px]:hidden">{taskName(task)}</p>
     </div>

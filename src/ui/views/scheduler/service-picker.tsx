@@ -4,10 +4,10 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { Menu } from '../../components/menu.tsx';
-import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { statusIn } from '../../state/service-status.ts';
 import { useShortNames } from '../canvas/task-names.ts';
+import { ServiceIcon } from '../parts/task-icon.tsx';
 
 interface Props {
   services: readonly ServiceView[];
@@ -37,12 +37,10 @@ export function ServicePicker({ services, shown, onChoose }: Props): JSX.Element
 
 function ServiceLabel({ service }: { service: ServiceView }): JSX.Element {
   const shorten = useShortNames();
-  const theme = useCluster((state) => state.theme);
   const figure = useCluster(({ snapshot }) => snapshot && statusIn(snapshot, service).figure);
-  const { fill, edge } = serviceIdentity(service.hueIndex, theme);
   return (
     <>
-      <span className="size-3 flex-none rounded-[3px] border" style={{ background: fill, borderColor: edge }} />
+      <ServiceIcon hueIndex={service.hueIndex} image={service.image} />
       <b className="phone:whitespace-normal phone:wrap-anywhere">{shorten(service.name)}</b> {figure}
     </>
   );

@@ -2,7 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import { listOf } from '../../../diagnosis/words/wording.ts';
-import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { cached } from '../../../lib/cached.ts';
+import type { ContainerView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useDrawings } from '../../state/drawings.ts';
@@ -10,7 +11,7 @@ import { nodeOfMachine, serviceWithId } from '../../state/rows.ts';
 import { nodeOrder } from '../canvas/node-order.ts';
 import { withoutStack } from '../canvas/short-names.ts';
 import { zonesOf } from '../canvas/zones.ts';
-import { type Block, blockOf, type Column, decisionColumns, presentColumns } from './columns.ts';
+import { type Block, blockOf, type Column, decisionColumns, presentBlock, presentColumns } from './columns.ts';
 import { countedTasks } from './counted-tasks.ts';
 import { headingText, type Placement, placementOf } from './placement.ts';
 import { type PresentText, presentText } from './present-text.ts';
@@ -44,7 +45,9 @@ export function useScene(snapshot: Snapshot, following: Following, shown: Readon
         (shown.has(name) || (decision?.kind === 'scheduler.decision' && decision.data.node === name)),
     )
     .sort(nodeOrder(snapshot, zone === undefined ? [] : zonesOf(snapshot, zone)));
-  const hostsKey = listed.map(({ name, power }) => `${name} ${power}`).join();
+  const hostsKey = listed
+    .map(({ name, power, daemon, containers }) => `${name} ${power} ${daemon} ${containersKey(containers)}`)
+    .join();
   const lastTaskEvent = decision && events.findLast(({ kind }) => kind === 'task.state')?.id;
   // biome-ignore lint/correctness/useExhaustiveDependencies: heartbeats and requests change the snapshot, but not the stacks.
   const { counted, placement, columns } = useMemo(() => {
@@ -68,7 +71,7 @@ export function useScene(snapshot: Snapshot, following: Following, shown: Readon
       lines: isChosen && !isWatched ? [t`No decision is recorded for your selection.`, ...lines] : lines,
       serviceId: waiting[0]?.serviceId ?? null,
       isPending: false,
-      waiting: waiting.map((task) => blockOf(task, snapshot)),
+      waiting: waiting.map((task) => presentBlock(task, snapshot)),
       note: '',
       next: '',
     };
@@ -103,3 +106,11 @@ function replacedText({ id, machine: node }: TaskView, counted: readonly TaskVie
     ? t`replaces the one on ${node}`
     : t`replaces the one on ${node}, which no longer counts`;
 }
+
+const containerKeys = new WeakMap<readonly ContainerView[], string>();
+
+/** Changes when a container is paused, exits or changes its health, which the tasks' rows may never tell. */
+const containersKey = (containers: readonly ContainerView[]): string =>
+  cached(containerKeys, containers, () =>
+    containers.map(({ state, health = '' }) => (state === 'running' ? health : state)).join(),
+  );

@@ -9,6 +9,7 @@ import { withoutIds } from '../../../../protocol/task-slot.ts';
 import { eventWithId, firstEventAt } from '../../../state/event-log.ts';
 import { machineNamed, taskWithId } from '../../../state/rows.ts';
 import { cutPeers } from '../cut-off.ts';
+import { conditionOn, troubleWord } from '../task-condition.ts';
 import { type Call, callsOf, latestCalls } from './calls.ts';
 import { gapsOf } from './gossip-gap.ts';
 import type { ListId } from './subject.ts';
@@ -92,8 +93,9 @@ function unlisted(snapshot: Snapshot, id: ListId, known: ReadonlyMap<string, Bac
     if (service !== id.service || task === null || known.has(task) || binding === 'disabled') return [];
     const host = machineNamed(snapshot, machine);
     if (!host?.power || !interfaces.some(({ network }) => network === id.network)) return [];
-    const health = host.containers.find(({ taskId }) => taskId === task)?.health;
-    const unready = health === 'unhealthy' ? t`unhealthy` : health ? t`not healthy yet` : t`starting`;
+    const condition = conditionOn(machine, `task:${task}`, snapshot);
+    const isProbed = host.containers.some(({ taskId, health }) => taskId === task && health);
+    const unready = troubleWord(condition) || (isProbed ? t`not healthy yet` : t`starting`);
     const node = id.machine;
     const unknown = cutPeers(snapshot.links, node).has(machine)
       ? t`out of reach on ${machine}`

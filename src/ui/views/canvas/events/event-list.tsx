@@ -152,12 +152,12 @@ const Row = memo(function Row({
         onBlur={unhighlight}
         className="flex min-h-6 w-full items-baseline gap-3 px-4 py-[3px] text-left text-small -outline-offset-2 hover:bg-raise phone:min-h-11"
       >
-        <time className="min-w-11 flex-none text-caption text-t3">{timeText(event.at, 1)}</time>
+        <time className="min-w-11 flex-none text-small text-t3">{timeText(event.at, 1)}</time>
         <span className="min-w-0 wrap-anywhere">
           <span className={isLater ? 'text-t3' : isInput ? 'font-[650] text-accent' : ''}>{lead}</span>{' '}
           <span className={isLater ? 'text-t3' : 'text-t2'}>{rest}</span>
           {times > 1 && !news && (
-            <span className="ml-1 text-caption whitespace-nowrap text-t3">{t`+${similar} similar`}</span>
+            <span className="ml-1 text-small whitespace-nowrap text-t3">{t`+${similar} similar`}</span>
           )}
         </span>
       </button>

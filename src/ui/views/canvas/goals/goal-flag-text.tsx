@@ -3,7 +3,7 @@ import type { JSX } from 'react';
 
 export function GoalFlagText({ text }: { text: string }): JSX.Element {
   return (
-    <span className="flex items-start gap-1 rounded-[3px] border border-dashed border-t2 bg-stage px-1 text-caption leading-3.5 text-t1">
+    <span className="flex items-start gap-1 rounded-[3px] border border-dashed border-t2 bg-stage px-1 text-small leading-4 text-t1">
       <Flag size={12} aria-hidden="true" className="mt-px flex-none" />
       {text}
     </span>

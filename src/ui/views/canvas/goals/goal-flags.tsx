@@ -18,7 +18,7 @@ export default function GoalFlags(): JSX.Element | null {
   return (
     <section
       aria-label={t`Still missing`}
-      className="pointer-events-none absolute inset-0 z-1 overflow-hidden text-caption"
+      className="pointer-events-none absolute inset-0 z-1 overflow-hidden text-small"
     >
       {flags.map(({ on, text }) => {
         const box = boxes.get(on);

@@ -133,7 +133,7 @@ function QualitySlider({ scale, from, to }: { scale: Scale } & LinkChoice): JSX.
         value={value}
         text={text}
         onChoose={(stop) => apply(field, from, to, stop)}
-        textClassName="w-16 flex-none text-right font-mono text-caption"
+        textClassName="w-16 flex-none text-right font-mono text-small"
       />
     </div>
   );

@@ -13,7 +13,7 @@ export function Tag({ text }: { text: string }): JSX.Element {
     ? 'rounded-full border-[1.5px] border-t1 bg-stage'
     : 'rounded-[4px] bg-inverse text-on-inverse';
   return (
-    <span className={`flex size-5 flex-none items-center justify-center text-caption font-bold ${shape}`}>{text}</span>
+    <span className={`flex size-5 flex-none items-center justify-center text-small font-bold ${shape}`}>{text}</span>
   );
 }
 

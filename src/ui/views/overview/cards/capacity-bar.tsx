@@ -2,9 +2,8 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useHueStyle } from '../../canvas/hue-style.ts';
+import { LabelledMark } from '../../parts/labelled-mark.tsx';
 import type { CapacityPlan, PlacedBlock } from '../layout/capacity-layout.ts';
-import { LabelledMark } from '../parts/labelled-mark.tsx';
-import './capacity-bar.css';
 
 export function CapacityBar({ plan: { capacity, text, width, blocks } }: { plan: CapacityPlan }): JSX.Element {
   const task = capacity.unfit?.label;
@@ -15,7 +14,7 @@ export function CapacityBar({ plan: { capacity, text, width, blocks } }: { plan:
   ];
   return (
     <LabelledMark label={facts.join(' ')} data-layer="tasks" className="overview-capacity">
-      {text}
+      <p>{text}</p>
       <div style={{ width }}>
         {blocks.map((block) => (
           <Block key={block.task} {...block} />

@@ -33,7 +33,7 @@ export function useTileMotion(root: RefObject<HTMLElement | null>, layout: Layou
     for (const [ref, { node, x, y }] of places) {
       const from = before.places.get(ref);
       if (from?.node === node && from.x === x && from.y === y) continue;
-      const element = root.current?.querySelector(`[data-ref="${ref}"]`);
+      const element = root.current?.querySelector(`[data-tile][data-ref="${ref}"]`);
       if (!element) continue;
       if (from?.node === node) shiftFrom(element, { x: from.x - x, y: from.y - y });
       else appear(element);

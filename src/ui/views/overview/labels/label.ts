@@ -3,17 +3,7 @@ import type { Box } from '../../../state/geometry.ts';
 import type { Label, Obstacle } from '../../canvas/labels/place-labels.ts';
 
 /** The earlier kinds choose their places first. */
-export const LABEL_KINDS = [
-  'network',
-  'badge',
-  'decision',
-  'island',
-  'restore',
-  'flag',
-  'raft',
-  'cross',
-  'mark',
-] as const;
+export const LABEL_KINDS = ['restore', 'island', 'rank', 'belief', 'flag', 'raft', 'cross', 'mark'] as const;
 
 /** A place, with the wording that fits it. */
 export interface Wording extends Box {
@@ -22,7 +12,7 @@ export interface Wording extends Box {
 
 interface Subject {
   kind: (typeof LABEL_KINDS)[number];
-  /** A host, a network's id, an island's index, a Raft link or a mark. */
+  /** A host, an island's index, a link or a mark. */
   of: string;
 }
 
@@ -38,10 +28,3 @@ export interface StandingLabels {
 
 export const labelsOf = ({ all }: StandingLabels, kind: Subject['kind']): PlacedLabel[] =>
   all.filter((label) => label.kind === kind);
-
-export const boxStyle = ({ x, y, w, h }: Box): Record<'left' | 'top' | 'width' | 'height', number> => ({
-  left: Math.round(x),
-  top: Math.round(y),
-  width: Math.ceil(w),
-  height: h,
-});

@@ -1,78 +1,64 @@
-/** The labels that are about one node: its badge, the scheduler's choice of it, and a lesson's flag. They stay above its card. */
+/** The labels that are about one node: the leader's belief, the scheduler's verdict and a lesson's flag. */
 
 import { t } from '@lingui/core/macro';
 import type { GoalFlag } from '../../../../course/goals/goal-flags.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import { around } from '../../canvas/labels/place-labels.ts';
+import { SMALL_TYPE } from '../../parts/sizes.ts';
 import type { Card, Layout } from '../layout/layout.ts';
-import type { NodeModel } from '../model/model.ts';
 import { gainTexts, type Rank } from '../model/ranking.ts';
-import type { Session } from '../model/sessions.ts';
 import type { Wish, Wording } from './label.ts';
 
-const FLAG = { size: 12, frame: 28, height: 16 } as const;
-
-/** Missed heartbeats take the badge of a node that was not chosen. */
-export const shownRank = ({ rank, session }: NodeModel): Rank | null =>
-  rank?.verdict === 'chosen' || !session?.missed ? rank : null;
-
-type Missed = NonNullable<Session['missed']>;
-
-const tallyText = ({ count, limit }: Missed): string => `${count}/${limit}`;
-
-/** A narrow card has room for one heart and a tally. */
-export const heartsBeside = (text: string, missed: Missed): number => (text === tallyText(missed) ? 1 : missed.limit);
+const HEIGHT = 19;
+/** The widths of a label's padding, and of an icon with its space. */
+const [PADDING, ICON] = [12, 17];
 
 export function nodeLabels(layout: Layout, measure: Measure, flags: readonly GoalFlag[]): Wish[] {
-  const size = layout.density.label;
+  if (layout.model.following) return [];
   return [...layout.cards.values()].flatMap((card) => {
-    const { name: node, rank } = card.node;
-    const wishes: Wish[] = [{ kind: 'badge', of: node, about: [node], places: badgePlaces(card, layout, measure) }];
-    const flag = flags.find(({ on }) => on === `machine:${node}`)?.text;
-    if (flag) {
-      const w = measure(flag, FLAG.size, 400) + FLAG.frame;
-      wishes.push({ kind: 'flag', of: node, places: above(card, flag, w, FLAG.height) });
-    }
-    if (rank?.isTurn && rank.task && !layout.openLeader) {
-      const { task } = rank;
-      const text = t`The scheduler picks ${node} for ${task}`;
-      const [w, h] = [measure(text, size, 700) + 18, size + 9];
-      // Where the lane is high enough, it keeps clear of the badge.
-      wishes.push({
-        kind: 'decision',
-        of: node,
-        places: [size + 5, 0].flatMap((lift) => [...above(card, text, w, h, lift)]),
-      });
-    }
+    const { name: of, rank, belief } = card.node;
+    const wish = (kind: Wish['kind'], texts: readonly string[], frameOf: (text: string) => number): Wish => {
+      const sized = texts.map((text) => ({
+        text,
+        w: measure(text, SMALL_TYPE, 600) + PADDING + frameOf(text),
+        h: HEIGHT,
+      }));
+      return { kind, of, places: placesAt(layout, card, sized) };
+    };
+    const flag = flags.find(({ on }) => on === `machine:${of}`)?.text;
+    const wishes: Wish[] = [];
+    // That the leader is wrong about a node says more than why it was not chosen.
+    const hasRank = rank && !(belief && rank.verdict === 'rejected');
+    // Where it has no room for words, only the chosen node is marked.
+    const hasRoom = rank?.verdict === 'chosen' || (layout.form !== 'slim' && card.box.w >= 80);
+    if (hasRank && hasRoom)
+      wishes.push(wish('rank', rankWordings(rank), () => (rank.verdict === 'rejected' ? ICON : 0)));
+    if (belief && !hasRank && !layout.model.isSending) wishes.push(wish('belief', belief.wordings, () => ICON));
+    if (flag) wishes.push({ ...wish('flag', [flag, t`Goal`], () => ICON), about: [of] });
     return wishes;
   });
 }
 
-/** Yields the places in the lane that reach over the card's middle, lowest first. */
-function* above({ box, row }: Card, text: string, w: number, h: number, lift = 0): Generator<Wording> {
-  for (let y = box.y - h - lift; y >= row.laneTop; y -= 4)
-    yield* around({ text, x: box.x + (box.w - w) / 2, y, w, h }, w / 2 - 8);
-}
-
-/** A badge stands on its card's upper edge, and is no wider than the card. */
-function badgePlaces({ node, box }: Card, { density }: Layout, measure: Measure): Wording[] {
-  const { label: size, padding, isPinned } = density;
-  const rank = shownRank(node);
-  const missed = node.session?.missed;
-  const count = missed?.count ?? 0;
-  const texts = rank ? rankWordings(rank) : missed ? [t`${count} missed`, '', tallyText(missed)] : [];
-  const h = size + (isPinned ? 3 : 5);
-  const y = box.y + Math.min(padding - 1, Math.floor(h / 2)) - h;
-  return texts.flatMap((text) => {
-    const icons = rank ? Number(rank.verdict === 'rejected') : heartsBeside(text, missed!);
-    const w = measure(text, size, 600) + size + icons * (size + 3);
-    return w <= box.w ? { text, x: box.x + (box.w - w) / 2, y, w, h } : [];
-  });
+/**
+ * Upright, a label stands above its card and within its width: on the edge if it can, and else higher. On its side, it lies in the
+ * card's free space.
+ */
+function* placesAt(
+  { isSideways, tasksEnd }: Layout,
+  { box }: Card,
+  sized: Omit<Wording, 'x' | 'y'>[],
+): Generator<Wording> {
+  const right = isSideways ? tasksEnd + 20 : box.x + box.w;
+  const tops = isSideways
+    ? [box.y + box.h - HEIGHT - 2, box.y + (box.h - HEIGHT) / 2, box.y + 4, box.y + box.h - HEIGHT + 4]
+    : [-3, -17, -25, -38, -46].map((lift) => box.y + lift - HEIGHT);
+  for (const y of tops)
+    for (const label of sized.filter(({ w }) => w <= box.w + 2))
+      for (let x = right - label.w; x >= box.x - 2; x -= 12) yield { ...label, x, y };
 }
 
 function rankWordings({ verdict, texts, task, given }: Rank): string[] {
   if (verdict === 'eligible') return texts;
-  if (verdict === 'rejected') return [...(task ? [`${task}: ${texts[0]}`] : []), ...texts, ''];
+  if (verdict === 'rejected') return [...texts, ''];
   const gains = gainTexts(given, task);
   return [...texts.map((reason) => `${reason}: ${gains[0]}`), ...gains];
 }

@@ -1,23 +1,23 @@
 /** Places the labels of messages and requests in the room that the standing labels have left. */
-import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
+import type { Box, Point } from '../../../state/geometry.ts';
 import type { Measure, Polyline } from '../../canvas/geometry.ts';
-import { around, type Label, type Obstacle, placeLabels, within } from '../../canvas/labels/place-labels.ts';
+import { around, type Label, placeLabels, within } from '../../canvas/labels/place-labels.ts';
 import type { Sprite } from '../../canvas/marks/sprite.ts';
+import { SMALL_TYPE } from '../../parts/sizes.ts';
 import type { StandingLabels } from './label.ts';
 import { along } from './lane-labels.ts';
 
 export interface TravellingLabel extends Sprite {
   /** The picture can do without it, so it does not look far for room. */
   isOptional?: boolean;
-  /** A message's label stays in the lanes. Without room where the message is, it takes another part of its way. */
+  /** A message's label stays in the lane. Without room where the message is, it takes another part of its way. */
   way?: Polyline;
 }
 
 export interface LabelRoom {
   labels: StandingLabels;
-  size: number;
   measure: Measure;
-  lanes: readonly Box[];
+  lane: Box;
 }
 
 const HEIGHT = 22;
@@ -26,26 +26,16 @@ const KEY_WIDTH = 18;
 
 const centreOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + h / 2 });
 
-const arrowheadAt = (node: string): string => `arrowhead at ${node}`;
-
-/** Assignments share a line. A label above the arrowhead of another would seem to go there. */
-function aboveArrowhead({ way, text, data }: TravellingLabel): Obstacle | [] {
-  if (!way || !text || data?.flight !== 'assignment') return [];
-  const [corner, tip] = [way.at(-2)!, way.at(-1)!];
-  return { x: tip.x - 4, y: corner.y - HEIGHT, w: 8, h: tip.y - corner.y + HEIGHT, of: arrowheadAt(data.to ?? '') };
-}
-
 /** Earlier sprites choose first, and crosses last. A label without room shrinks to a dot, and such a cross is left out. */
 export function placeTravelling(sprites: readonly TravellingLabel[], room: LabelRoom): Sprite[] {
   const { occupied, bounds } = room.labels;
   const wishOf = (sprite: TravellingLabel, at: Point, isPassing = false): Label => ({
     priority: Number(sprite.text !== '✕'),
-    about: [arrowheadAt(sprite.data?.to ?? '')],
     places: placesOf(sprite, at, room, isPassing),
   });
   const places = placeLabels(
     sprites.map((sprite) => wishOf(sprite, sprite.at)),
-    [...occupied, ...sprites.flatMap(aboveArrowhead)],
+    occupied,
     bounds,
   );
   const isCrowded = sprites.filter(({ text = '' }) => text.length > 1).length > 1;
@@ -68,9 +58,9 @@ export function placeTravelling(sprites: readonly TravellingLabel[], room: Label
   });
 }
 
-function boxAt({ text = '', data }: Sprite, { x, y }: Point, { measure, size, labels }: LabelRoom): Box {
+function boxAt({ text = '', data }: Sprite, { x, y }: Point, { measure, labels }: LabelRoom): Box {
   // An even width keeps a centred text on whole pixels.
-  const width = 2 * Math.ceil(measure(text, size, 700) / 2 + 9) + (data?.secret === undefined ? 0 : KEY_WIDTH);
+  const width = 2 * Math.ceil(measure(text, SMALL_TYPE, 700) / 2 + 9) + (data?.secret === undefined ? 0 : KEY_WIDTH);
   const [w, h] = text === '✕' ? [CROSS, CROSS] : [width, HEIGHT];
   return within({ x: x - w / 2, y: y - h / 2, w, h }, labels.bounds);
 }
@@ -83,10 +73,9 @@ function* placesOf(sprite: TravellingLabel, at: Point, room: LabelRoom, isPassin
   if (isPassing) return yield* around(box, 0, 8);
   if (text === '✕') return yield* around(box, 20, 20);
   if (!way) return yield* isOptional ? around(box, 96, 8) : around(box, 80, 48);
-  const lanes = room.lanes.filter(({ h }) => h >= box.h);
-  for (const place of around(box, 80, 52)) if (lanes.some((lane) => within(place, lane).y === place.y)) yield place;
-  for (const place of along(way, 0.5, { ...box, text }))
-    for (const lane of lanes) if (overlaps(lane, place)) yield within(place, lane);
+  for (const place of around(box, 80, 52)) if (within(place, room.lane).y === place.y) yield place;
+  for (const place of along(way, 0.5, { ...box, text })) yield within(place, room.lane);
+  yield* around(within(box, room.lane), room.lane.w);
 }
 
 export function shrunk(sprite: Sprite): Sprite {

@@ -1,13 +1,13 @@
-/** A partition: the area of each side with its count of managers, the cuts between the sides, and the button that restores the links. */
+/** A partition: the area of each side with its count of managers, the walls between the sides, and the button that restores the links. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../../components/button.tsx';
-import { pathOf } from '../../canvas/geometry.ts';
+import { boxStyle, pathOf } from '../../canvas/geometry.ts';
 import { jagged } from '../../canvas/jagged.ts';
 import { restoreLinks } from '../../canvas/tools/cut-strip.tsx';
-import { boxStyle, labelsOf, type StandingLabels } from '../labels/label.ts';
+import { labelsOf, type StandingLabels } from '../labels/label.ts';
+import { shoresOf, wallsOf } from '../layout/groups.ts';
 import type { Layout } from '../layout/layout.ts';
-import { riftsOf } from '../layout/routes.ts';
 
 export function Islands({ layout, labels }: { layout: Layout; labels: StandingLabels }): JSX.Element | null {
   const { islands } = layout.model;
@@ -15,22 +15,20 @@ export function Islands({ layout, labels }: { layout: Layout; labels: StandingLa
   const [restore] = labelsOf(labels, 'restore');
   return (
     <section aria-label={t`Network faults`} className="pointer-events-none absolute inset-0">
-      {layout.rows
-        .flatMap(({ shores }) => shores)
-        .map(({ island, box }) => (
-          <div
-            key={`${island} ${box.y}`}
-            data-island={islands[island]!.hosts.join(' ')}
-            className={`absolute rounded-area ${islands[island]!.hasQuorum ? 'bg-accent-soft' : 'bg-raise'}`}
-            style={boxStyle(box)}
-          />
-        ))}
+      {shoresOf(layout).map(({ island, box }) => (
+        <div
+          key={island}
+          data-island={islands[island]!.hosts.join(' ')}
+          className={`absolute rounded-area ${islands[island]!.hasQuorum ? 'bg-accent-soft' : 'bg-raise'}`}
+          style={boxStyle(box)}
+        />
+      ))}
       {labelsOf(labels, 'island').map((title) => {
         const { hosts, hasQuorum } = islands[Number(title.of)]!;
         return (
           <p
             key={title.of}
-            className={`absolute font-semibold whitespace-nowrap ${hasQuorum ? 'text-accent' : 'text-danger'}`}
+            className={`absolute z-2 font-semibold whitespace-nowrap ${hasQuorum ? 'text-accent' : 'text-danger'}`}
             style={boxStyle(title)}
           >
             <span className="sr-only">{hosts.join(', ')} · </span>
@@ -43,6 +41,7 @@ export function Islands({ layout, labels }: { layout: Layout; labels: StandingLa
           data-action
           data-speaker-only
           size="small"
+          variant="inviting"
           className="pointer-events-auto absolute z-4 min-h-0! px-0!"
           style={boxStyle(restore)}
           onClick={restoreLinks}
@@ -54,13 +53,14 @@ export function Islands({ layout, labels }: { layout: Layout; labels: StandingLa
   );
 }
 
-export function Rifts({ layout }: { layout: Layout }): JSX.Element {
+export function Walls({ layout }: { layout: Layout }): JSX.Element {
   return (
     <path
       data-hint={t`A network partition: no packet crosses this line.`}
-      d={riftsOf(layout).map(jagged).map(pathOf).join('')}
+      d={wallsOf(layout).map(jagged).map(pathOf).join('')}
       stroke="var(--danger)"
-      strokeWidth={2.5}
+      strokeWidth={3}
+      strokeLinejoin="round"
     />
   );
 }

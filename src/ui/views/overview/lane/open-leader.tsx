@@ -3,12 +3,14 @@ import { t } from '@lingui/core/macro';
 import { Ban, Check, ChevronRight, Hourglass } from 'lucide-react';
 import type { JSX } from 'react';
 import { Tooltip } from '../../../components/tooltip.tsx';
-import type { Measure } from '../../canvas/geometry.ts';
+import { boxStyle, type Measure } from '../../canvas/geometry.ts';
+import { SMALL_TYPE } from '../../parts/sizes.ts';
+import { footOf } from '../layout/arcs.ts';
 import type { Layout } from '../layout/layout.ts';
 import { COMPONENTS } from '../model/passage.ts';
 
 export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element | null {
-  const { model, cards, density, openLeader: box } = layout;
+  const { model, cards, openLeader: box } = layout;
   const leader = model.leader ?? '';
   const card = cards.get(leader);
   if (!box || !card) return null;
@@ -19,15 +21,17 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
     [t`Scheduler`, t`Chooses a node for the task.`],
     [t`Dispatcher`, t`Sends the task to its node, and receives the nodes' heartbeats.`],
   ];
-  const fits = (text: string): boolean => measure(text, density.label, 400) + density.label + 16 <= box.w / COMPONENTS;
-  const neck = box.y + box.h - 2;
+  const fits = (text: string): boolean => measure(text, SMALL_TYPE, 400) + 29 <= box.w / COMPONENTS;
+  const foot = footOf(layout, card);
+  // The neck leaves the box as near to the leader's badge as it can.
+  const neck = Math.min(foot.x, box.x + box.w - 16);
   return (
     <div data-layer="managers">
       <ol
         aria-label={t`Inside the leader, ${leader}`}
         data-drawing={loop ? 'loop' : 'leader'}
         className="overview-leader"
-        style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
+        style={boxStyle(box)}
       >
         {components.map(([name, job], at) => {
           const result = passage?.results[at];
@@ -51,10 +55,11 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
           );
         })}
       </ol>
-      <div
-        className="overview-neck"
-        style={{ left: card.box.x + 12, top: neck, width: card.box.w / 4, height: card.box.y + 3 - neck }}
-      />
+      {!layout.isSideways && (
+        <svg aria-hidden="true" width={layout.width} height={foot.y} className="overview-lines">
+          <path d={`M${neck - 14} ${box.y + box.h}h28L${foot.x} ${foot.y}z`} fill="var(--accent)" opacity={0.35} />
+        </svg>
+      )}
     </div>
   );
 }

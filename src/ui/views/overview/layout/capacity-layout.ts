@@ -1,6 +1,7 @@
 /** Lays out a node's reservations to scale. */
 import { t } from '@lingui/core/macro';
 import type { Measure } from '../../canvas/geometry.ts';
+import { SMALL_TYPE } from '../../parts/sizes.ts';
 import type { Block, Capacity } from '../model/capacity.ts';
 
 export interface PlacedBlock extends Block {
@@ -17,12 +18,10 @@ export interface CapacityPlan {
   blocks: PlacedBlock[];
 }
 
-/** One for the text, and one for the vessel. */
-export const CAPACITY_LINES = 2;
 /** The share of the card's width that the vessel keeps beside a task that does not fit. A larger task ends at the card's edge. */
 const VESSEL = { least: 0.6, most: 0.9 } as const;
 
-export function planCapacity(capacity: Capacity, inner: number, size: number, measure: Measure): CapacityPlan {
+export function planCapacity(capacity: Capacity, inner: number, measure: Measure): CapacityPlan {
   const { meters, unfit } = capacity;
   const all = [...capacity.blocks, ...(unfit ? [unfit] : [])];
   const total = all.reduce((sum, { share }) => sum + share, 0);
@@ -31,7 +30,7 @@ export function planCapacity(capacity: Capacity, inner: number, size: number, me
   const blocks = all.map((block): PlacedBlock => {
     const x = end;
     end = Math.min(inner, x + block.share * width);
-    const label = block !== unfit && measure(block.label, size, 600) + 2 <= end - x ? block.label : '';
+    const label = block !== unfit && measure(block.label, SMALL_TYPE, 600) + 2 <= end - x ? block.label : '';
     return { ...block, x, w: end - x, label, isUnfit: block === unfit };
   });
   const [amount = '', other] = meters.map(({ label }) => label);
@@ -41,6 +40,7 @@ export function planCapacity(capacity: Capacity, inner: number, size: number, me
     ...(task ? [t`${amount}, no room for ${task}`] : []),
     ...(other ? [`${reserved} (${other})`] : []),
     reserved,
+    amount,
   ];
-  return { capacity, text: texts.find((text) => measure(text, size, 400) <= inner) ?? amount, width, blocks };
+  return { capacity, text: texts.find((text) => measure(text, SMALL_TYPE, 400) <= inner) ?? '', width, blocks };
 }

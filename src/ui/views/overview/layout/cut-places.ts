@@ -1,16 +1,9 @@
 /** Finds where the picture's network can be cut by a click: at a node's cables, and in the gaps between the cards. */
-import type { Box } from '../../../state/geometry.ts';
+import type { Box, Point } from '../../../state/geometry.ts';
+import { TARGET } from '../../parts/sizes.ts';
+import { footOf } from './arcs.ts';
+import { turned } from './frame.ts';
 import type { Card, Layout } from './layout.ts';
-import { sessionStub } from './routes.ts';
-
-const TARGET_WIDTH = 24;
-
-const around = (x: number, top: number, bottom: number): Box => ({
-  x: x - TARGET_WIDTH / 2,
-  y: top,
-  w: TARGET_WIDTH,
-  h: bottom - top,
-});
 
 export interface Cable {
   /** The layer that draws the line. */
@@ -18,14 +11,22 @@ export interface Cable {
   box: Box;
 }
 
-/** A host has one cable. The picture draws it up to the sessions, and down to the clients. */
-export function cablesOf({ model, openLeader }: Layout, card: Card): Cable[] {
-  const { node, box, row, ports } = card;
-  const isLeading = node.name === model.leader && !openLeader && model.nodes.some(({ session }) => session);
-  const upper: Cable = { layer: 'managers', box: around(sessionStub(card)[0]!.x, row.sessionLine, box.y) };
+/** A host has one cable. The picture draws it as its arc, and as the lines from its ports to the clients. */
+export function cablesOf(layout: Layout, card: Card): Cable[] {
+  const from = ({ x, y }: Point, h: number): Box => turned(layout, { x: x - TARGET / 2, y, w: TARGET, h });
+  const { node, ports } = card;
+  const hasArc =
+    node.session || (node.name === layout.model.leader && layout.model.nodes.some(({ session }) => session));
+  const foot = footOf(layout, card);
   return [
-    ...(node.session || isLeading ? [upper] : []),
-    ...ports.map(({ x, y }): Cable => ({ layer: 'network', box: around(x, y, row.clientLine) })),
+    ...(hasArc ? [{ layer: 'managers', box: from({ ...foot, y: foot.y - 18 }, 18) } as const] : []),
+    ...ports.map(({ x, y }): Cable => {
+      const port = turned(layout, { x, y });
+      return {
+        layer: 'network',
+        box: from({ ...port, y: port.y + TARGET / 2 }, Math.max(8, layout.clientLine - port.y - 4)),
+      };
+    }),
   ];
 }
 
@@ -39,12 +40,11 @@ export interface Gap {
 
 export function gapsOf(layout: Layout): Gap[] {
   const cards = [...layout.cards.values()];
-  return cards.flatMap(({ box, row, node }, index) => {
-    const next = cards[index + 1];
-    if (next?.row !== row) return [];
-    const x = box.x + box.w;
+  return cards.slice(1).map((next, index) => {
+    const { node } = cards[index]!;
+    const { x, y, w, h } = turned(layout, cards[index]!.box);
     return {
-      box: { x, y: row.top, w: next.box.x - x, h: row.bottom - row.top },
+      box: turned(layout, { x: x + w, y, w: turned(layout, next.box).x - x - w, h }),
       side: cards.slice(0, index + 1).flatMap((card) => (card.node.island === node.island ? card.node.name : [])),
       isCut: next.node.island !== node.island,
     };

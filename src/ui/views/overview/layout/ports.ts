@@ -1,87 +1,75 @@
-/** Lays out a node's published ports: each has a box of its own on the card's lower edge, as far as there is room. */
+/** Lays out a node's published ports: each has a box of its own on the card's far edge, as far as there is room. */
 import type { Box, Point } from '../../../state/geometry.ts';
+import { SMALL_TYPE, TARGET } from '../../parts/sizes.ts';
 import type { NodeModel } from '../model/model.ts';
-import type { Density } from './density.ts';
-import type { Card } from './layout.ts';
 
 /** Its point is the centre of its box. */
 export interface PlacedPort extends Point {
-  w: number;
+  width: number;
   label: string;
-  /** Several if the box counts the ports that have no room. */
+  /** Several if the box also counts the ports that have no room. */
   numbers: number[];
-  /** `unpublished`: a followed request dials it all the same. */
+  /** `unpublished`: the node lacks it, or a followed request dials it all the same. */
   mode: 'ingress' | 'host' | 'unpublished';
 }
 
-const MONO_EM = 0.6;
-/** The padding and border on both sides of a label. */
-const FRAME = 12;
-const GAP = { least: 6, most: 28 } as const;
-/** The host's own requests leave the card in its corners. */
-const CORNERS = 28;
-/** A port's button is this high, even where its label is lower. */
-const BUTTON_HEIGHT = 24;
+/** Every character of the label's typeface is this wide. */
+const CHARACTER = SMALL_TYPE * 0.6;
+const GAP = 5;
+/** On its side, a box reaches from the networks to the clients' line. */
+const WIDEST_ON_SIDE = 54;
 
-/** An open list of backends hangs from this tag on its network's line. */
-export const VIP_WIDTH = 32;
-export const vipX = ({ box }: Card): number => box.x + box.w - 20;
-
-export const portBox = ({ x, y, w }: PlacedPort): Box => ({
-  x: x - w / 2,
-  y: y - BUTTON_HEIGHT / 2,
-  w,
-  h: BUTTON_HEIGHT,
+export const portBox = ({ x, y, width }: PlacedPort): Box => ({
+  x: x - width / 2,
+  y: y - TARGET / 2,
+  w: width,
+  h: TARGET,
 });
 
-export const portOf = ({ ports }: Card, port: number | undefined): PlacedPort | undefined =>
+export const portOf = (ports: readonly PlacedPort[], port: number | undefined): PlacedPort | undefined =>
   ports.find(({ numbers }) => numbers.some((number) => number === port));
 
-/** A port without a box is in the middle of the free edge, where it cannot be taken for another. */
-export function portPoint(card: Card, port: number | undefined): Point {
-  const { box, ports, row } = card;
-  const freeFrom = Math.max(box.x, ...ports.map(({ x, w }) => x + w / 2));
-  return { x: portOf(card, port)?.x ?? Math.round((freeFrom + box.x + box.w) / 2), y: row.bottom };
-}
+type Unplaced = Omit<PlacedPort, keyof Point>;
 
-/** The card's lower edge begins at `corner`. `keptFree` pixels of it stay empty if possible. */
 export function placePorts(
-  { ports, hostPorts, dialledPorts = [] }: NodeModel,
-  corner: Point,
-  width: number,
-  density: Density,
-  keptFree: number,
+  { ports, hostPorts, lackingPorts = [], dialledPorts = [] }: NodeModel,
+  card: Box,
+  isSideways: boolean,
 ): PlacedPort[] {
-  type Unplaced = Omit<PlacedPort, keyof Point>;
-  const all = [...new Set([...dialledPorts, ...ports])];
+  const all = [...new Set([...dialledPorts, ...ports, ...lackingPorts])];
   const modeOf = (port: number): PlacedPort['mode'] =>
     hostPorts.includes(port) ? 'host' : ports.includes(port) ? 'ingress' : 'unpublished';
-  const boxOf = (label: string, numbers: number[]): Unplaced => ({
-    label,
-    numbers,
-    w: Math.ceil(label.length * density.label * MONO_EM + FRAME),
-    mode: numbers.some((port) => modeOf(port) === 'ingress') ? 'ingress' : modeOf(numbers[0]!),
+  const widest = isSideways ? WIDEST_ON_SIDE : card.w;
+  const boxOf = (numbers: number[], isShort: boolean): Unplaced => {
+    const [first, more] = [numbers[0]!, numbers.length > 1 ? ` +${numbers.length - 1}` : ''];
+    const host = modeOf(first) === 'host' && !isShort ? [`host :${first}${more}`] : [];
+    const labels = [...host, `:${first}${more}`, `${first}${more}`, `×${numbers.length}`];
+    const label = labels.find((one) => one.length * CHARACTER + 6 <= widest) ?? labels.at(-1)!;
+    return {
+      label,
+      numbers,
+      width: Math.min(widest, Math.ceil(label.length * CHARACTER + 14)),
+      mode: numbers.some((port) => modeOf(port) === 'ingress') ? 'ingress' : modeOf(first),
+    };
+  };
+  const sizeOf = ({ width }: Unplaced): number => (isSideways ? TARGET : width + GAP);
+  const lengthOf = (boxes: Unplaced[]): number => boxes.reduce((total, box) => total + sizeOf(box), 0);
+  // The last box counts the rest.
+  const listed = (count: number, isShort: boolean): Unplaced[] =>
+    Array.from({ length: count }, (_, at) => boxOf(all.slice(at, at < count - 1 ? at + 1 : undefined), isShort)).sort(
+      (a, b) => a.numbers.length - b.numbers.length || a.numbers[0]! - b.numbers[0]!,
+    );
+  const edge = isSideways ? card.h : card.w;
+  const room = edge - (isSideways ? 0 : 14);
+  let count = Math.min(all.length, Math.ceil(edge / TARGET));
+  let boxes = listed(count, false);
+  if (lengthOf(boxes) > room) boxes = listed(count, true);
+  while (count > 1 && lengthOf(boxes) > room) boxes = listed(--count, true);
+  const start = Math.min(isSideways ? edge : 22, (edge - lengthOf(boxes)) / 2);
+  return boxes.map((box, index) => {
+    const along = Math.round(start + lengthOf(boxes.slice(0, index)) + sizeOf(box) / 2);
+    return isSideways
+      ? { ...box, x: card.x + card.w, y: card.y + along }
+      : { ...box, x: card.x + along, y: card.y + card.h };
   });
-  // A colon between two ports would read as a mapping.
-  const colon = all.length === 1 ? ':' : '';
-  const listed = (count: number, host = ''): Unplaced[] => [
-    ...all
-      .slice(0, count)
-      .sort((a, b) => a - b)
-      .map((port) => boxOf(`${modeOf(port) === 'host' ? host : ''}${colon}${port}`, [port])),
-    ...(count < all.length ? [boxOf(`+${all.length - count}`, all.slice(count))] : []),
-  ];
-  const widthOf = (boxes: Unplaced[], gap: number): number => boxes.reduce((sum, { w }) => sum + w + gap, -gap);
-
-  const room = density.isNarrow ? width : width - Math.max(CORNERS, keptFree);
-  let count = Math.min(all.length, Math.ceil(width / FRAME));
-  let boxes = listed(count, 'host ');
-  while (count > 0 && widthOf(boxes, GAP.least) > room) boxes = listed(count--);
-  const gap = Math.max(GAP.least, Math.min(GAP.most, (room - widthOf(boxes, 0)) / boxes.length));
-  const left = corner.x + (width - widthOf(boxes, gap)) / 2;
-  return boxes.map((box, index) => ({
-    ...box,
-    x: Math.round(left + widthOf(boxes.slice(0, index + 1), gap) - box.w / 2),
-    y: corner.y,
-  }));
 }

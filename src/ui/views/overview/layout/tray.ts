@@ -1,59 +1,48 @@
-/** Lays out the tray of tasks that have no node. */
+/** Lays out the tray of tasks that have no node. It has one place, at the end of the picture's first line. */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import type { Tile } from '../model/tiles.ts';
-import { fitName, type PlacedTile, tileWidthOf } from './card-layout.ts';
-import { type Density, trayDensity } from './density.ts';
+import { SMALL_TYPE, TILE_SIZES } from '../../parts/sizes.ts';
+import type { Tile } from '../../parts/tile.ts';
+import { lineWidth } from '../../parts/tile-face.ts';
+import { compactTiles, type PlacedTile } from './tiles.ts';
 
 export interface Tray {
   box: Box;
   title: string;
   tiles: PlacedTile[];
-  /** Tasks for which there is no room. */
-  more: number;
-  density: Density;
 }
 
-const MORE_WIDTH = 36;
+const PADDING = 8;
+/** More tasks are squares or a count. */
+const MOST_NAMED = 3;
 
-/** Lines up the tasks from `startX` on, or else at the right end of `room`. The title is shortened before a task is left out. */
-export function placeTray(
-  pending: readonly Tile[],
-  room: Box,
-  measure: Measure,
-  startX = Number.POSITIVE_INFINITY,
-): Tray | null {
+/** The title is shortened before a task loses its name. */
+export function placeTray(pending: readonly Tile[], room: Box, measure: Measure): Tray | null {
   if (pending.length === 0) return null;
-  const density = trayDensity;
-  const widthOf = (title: string): number => measure(title, density.label, 600) + 16;
-  const moreAfter = (count: number): number => (count < pending.length ? MORE_WIDTH : 0);
-  const explained = t`Pending: no suitable node`;
-  const hasRoom = widthOf(explained) + tileWidthOf(pending[0]!, density, measure) + moreAfter(1) <= room.w;
+  const { gap, height: h } = TILE_SIZES.square;
+  const widthOf = (title: string): number => (title ? Math.ceil(measure(title, SMALL_TYPE, 600)) + 2 * PADDING : 0);
   const states = [...new Set(pending.map((tile) => tile.states.at(-1)))];
-  const state = states.length === 1 ? states[0]! : t`New tasks`;
-  const title = hasRoom && pending.every(({ unplaceable }) => unplaceable) ? explained : state;
-  const tiles: PlacedTile[] = [];
-  let used = widthOf(title);
-  for (const tile of pending) {
-    const free = Math.floor(room.w - used - moreAfter(tiles.length + 1));
-    const whole = tileWidthOf(tile, density, measure);
-    // Only the first name may wrap, so that the tray names at least one task.
-    if (whole > free && tiles.length > 0) break;
-    const w = Math.min(whole, free);
-    const { height, ...name } = fitName(tile, w, density, measure);
-    if (height > room.h) break;
-    tiles.push({
-      tile,
-      box: { x: used, y: room.y + (room.h - height) / 2, w, h: height },
-      ...name,
-      state: '',
-      image: '',
-    });
-    used += w + density.tileGap;
-  }
-  const w = Math.ceil(used + moreAfter(tiles.length));
-  const x = Math.min(startX, room.x + room.w - w);
-  for (const { box } of tiles) box.x += x;
-  return { box: { ...room, x, w }, title, tiles, more: pending.length - tiles.length, density };
+  const titles = [
+    ...(pending.every(({ unplaceable }) => unplaceable) ? [t`Pending: no suitable node`] : []),
+    states.length === 1 ? states[0]! : t`New tasks`,
+  ];
+  let x = 0;
+  const named = pending.slice(0, MOST_NAMED + 1).map((tile): PlacedTile => {
+    const w = lineWidth(tile, measure);
+    x += w + gap;
+    const face = { size: 'line', lines: [tile.label], type: SMALL_TYPE, icon: 'kind', state: '' } as PlacedTile['face'];
+    return { tile, face, box: { x: x - w - gap, y: 0, w, h } };
+  });
+  const besideNames = pending.length > MOST_NAMED ? undefined : titles.find((title) => widthOf(title) + x <= room.w);
+  const title = besideNames ?? titles.find((one) => widthOf(one) + 90 <= room.w) ?? '';
+  const box = { x: 0, y: 0, w: Math.min(220, room.w - widthOf(title)), h };
+  const tiles = besideNames ? named : compactTiles(pending, { box, rails: 0, isSideways: false, measure }, () => false);
+  const used = Math.max(0, ...tiles.map((one) => one.box.x + one.box.w));
+  const start = room.x + room.w - used;
+  return {
+    box: { x: start - widthOf(title), y: room.y, w: used + widthOf(title), h },
+    title,
+    tiles: tiles.map((one) => ({ ...one, box: { ...one.box, x: start + one.box.x, y: room.y } })),
+  };
 }

@@ -1,69 +1,94 @@
-/** Divides a card by its size on screen. As it shrinks it drops the tiles' words, then its notes, its role and its name. */
-import type { Box, Point } from '../../../state/geometry.ts';
-import type { Note } from '../model/node-status.ts';
+/** Divides a card by its size on screen. As it shrinks it drops its foot, the tiles' words, its status and at last its name. */
+import type { Box, View } from '../../../state/geometry.ts';
+import type { Measure } from '../../canvas/geometry.ts';
+import { CARD_FORMS, LINE, SMALL_TYPE, TILE_SIZES } from '../../parts/sizes.ts';
+import { lineWidth, squareWidth } from '../../parts/tile-face.ts';
 import type { MapNode } from './map-model.ts';
 import { gridOf } from './node-positions.ts';
+import { cardBox, type Scene } from './scene.ts';
 import { wholeTile } from './steady-tile.ts';
 
-export const LINE_HEIGHT = 15;
+/** A part is absent if there is no room for it. */
+interface Head {
+  badge?: Box | undefined;
+  name?: (Box & { type: number }) | undefined;
+  status?: Box | undefined;
+  body: Box;
+}
 
-export interface CardPlan {
-  /** The first line of text. Null if there is no room for one. */
-  header: Box | null;
-  /** The centre of the crown or election timer. */
-  sign: Point;
-  hasRoleLine: boolean;
-  /** The lines under the name and role. */
-  notes: Note[];
+export interface CardPlan extends Head {
+  box: Box;
+  /** The lines below the tiles: reservations, labels, volumes, secrets and configs. */
+  foot: string[];
   /** The first tile. The others follow it in rows. */
   first: Box;
   gap: number;
   columns: number;
 }
 
-/** Tiles with a name and a state, and with a name alone. `padding` is added to the width of the longest name. */
-const NAMED_TILES = [
-  { h: 40, least: 128, padding: 16, gap: 4 },
-  { h: 40, least: 76, padding: 16, gap: 4 },
-  { h: 20, least: 40, padding: 10, gap: 2 },
-] as const;
-const LETTER_WIDTH = 7.2;
-const LARGEST_CELL = 28;
+/** The least size of a card whose name and status stand in two lines beside its badge. */
+const ROOMY = { w: 100, h: 70 } as const;
+/** The room for a state beside a task's name. */
+const STATE_WIDTH = 80;
 
-export function planCard({ tiles, notes, meters, isManager }: MapNode, box: Box): CardPlan {
-  const hasHeader = box.w >= 54 && box.h >= (isManager ? 22 : 30);
-  const pad = box.h >= 90 && box.w >= 110 ? 8 : hasHeader ? 4 : Math.min(2, box.h / 5, box.w / 5);
-  const inset = box.w >= 84 && isManager ? Math.max(6, pad) : pad;
-  const inner = { x: box.x + inset, y: box.y + pad, w: box.w - 2 * inset, h: box.h - 2 * pad };
-  const room = hasHeader && box.w >= 84 ? Math.max(0, Math.floor((inner.h * 0.7) / LINE_HEIGHT) - 1) : 0;
-  const hasRoleLine = room >= 3;
-  const lines = [...notes, ...meters.map(({ label }): Note => ({ text: label, tone: 'plain' }))]
-    .filter(({ tone, icon }) => hasRoleLine || tone !== 'plain' || (isManager && icon === 'label'))
-    // Cut short, a countdown would read as if it had run out.
-    .filter(({ text, countdown }) => !countdown || text.length * LETTER_WIDTH <= box.w)
-    .slice(0, room - Number(hasRoleLine));
-  const used = hasHeader ? (1 + Number(hasRoleLine) + lines.length) * LINE_HEIGHT + pad / 4 : 0;
-  const line = inner.y + LINE_HEIGHT / 2;
-  const beside = hasHeader ? { x: inner.x + inner.w - 7, y: line } : { x: box.x + box.w / 2, y: box.y + box.h / 2 };
-  return {
-    header: hasHeader ? { ...inner, h: LINE_HEIGHT } : null,
-    sign: hasRoleLine ? { x: inner.x + 7, y: line + LINE_HEIGHT } : beside,
-    hasRoleLine,
-    notes: lines,
-    ...planTiles(tiles, { ...inner, y: inner.y + used, h: Math.max(1, inner.h - used) }),
-  };
+export function planCard(scene: Scene, node: MapNode, view: View): CardPlan {
+  const box = cardBox(scene, node.name, view);
+  const { badge, name, status, body } = planHead(node, box, scene.measure);
+  const lines = body.w >= ROOMY.w ? Math.floor(Math.min(body.h - TILE_SIZES.large.height, body.h / 2) / LINE) : 0;
+  const plates = lines > 0 ? node.notes.flatMap(({ kind, text }) => (kind === 'plate' ? text : [])) : [];
+  const foot = lines > 0 ? [...node.meters.map(({ label }) => label), ...plates].slice(0, lines) : [];
+  const room = { ...body, h: Math.max(1, body.h - foot.length * LINE) };
+  const { first, gap, columns } = planTiles(node.tiles, room, scene.measure);
+  return { badge, name, status, body, box, foot, first, gap, columns };
 }
 
-function planTiles(tiles: MapNode['tiles'], { x, y, w, h }: Box): Pick<CardPlan, 'first' | 'gap' | 'columns'> {
-  for (const { h: high, least, padding, gap } of NAMED_TILES) {
-    if (high > h || least * high * tiles.length > w * h) continue;
-    const letters = Math.max(0, ...tiles.map((tile) => wholeTile(tile).label.length));
-    const wide = Math.max(least, Math.ceil(letters * LETTER_WIDTH) + padding);
-    const columns = Math.floor((w + gap) / (wide + gap));
-    if (columns > 0 && Math.ceil(tiles.length / columns) * (high + gap) - gap <= h)
-      return { first: { x, y, w: wide, h: high }, gap, columns };
+function planHead({ name, isManager, tone, conditions, line }: MapNode, box: Box, measure: Measure): Head {
+  const isUsual = !isManager && tone === 'member' && conditions.length === 0;
+  const isRoomy = box.w >= ROOMY.w && box.h >= ROOMY.h;
+  const hasName = box.w >= 54 && box.h >= (isManager ? 25 : 30);
+  const pad = isRoomy ? 6 : hasName ? 4 : Math.min(2, box.h / 5, box.w / 5);
+  const { x, y, w, h } = { x: box.x + pad, y: box.y + pad, w: box.w - 2 * pad, h: box.h - 2 * pad };
+  const below = (used: number): Box => ({ x, y: y + used, w, h: h - used });
+  if (!hasName) {
+    const side = Math.min(20, box.w - 2, box.h - 2);
+    const badge = { x: x + (w - side) / 2, y: y + (h - side) / 2, w: side, h: side };
+    return { badge: isUsual || side < 12 ? undefined : badge, body: below(0) };
   }
-  const size = Math.min(LARGEST_CELL, gridOf(Math.max(1, tiles.length), w, h, 1).size);
+  const isWide = w >= 170;
+  const side = isRoomy ? CARD_FORMS.narrow.badge : isWide && h >= 48 ? 20 : LINE;
+  const badge = isRoomy || !isUsual || w >= 72 ? { x, y: y + Number(isRoomy), w: side, h: side } : undefined;
+  const left = badge ? side + (side > LINE ? 6 : 3) : 0;
+  const type = isRoomy || isWide ? CARD_FORMS.narrow.type : SMALL_TYPE;
+  const first = { x: x + left, y: y - Number(isRoomy), w: w - left, h: isRoomy ? LINE : side };
+  const head = { badge, name: { ...first, type } };
+  if (isRoomy) return { ...head, status: { ...first, y: y + LINE - 2 }, body: below(CARD_FORMS.slim.head + 2) };
+  const taken = isWide ? measure(name, type, 700) + 8 : w;
+  if (first.w - taken >= 70)
+    return { ...head, status: { ...first, x: first.x + taken, w: first.w - taken }, body: below(side + 2) };
+  // The badge already tells a role.
+  const hasStatus = h >= 2 * LINE + 10 && line.tone !== 'plain' && tone !== 'leader';
+  return hasStatus
+    ? { ...head, status: { ...below(side), h: LINE - 2 }, body: below(side + LINE - 1) }
+    : { ...head, body: below(side + 2) };
+}
+
+function planTiles(tiles: MapNode['tiles'], room: Box, measure: Measure): Pick<CardPlan, 'first' | 'gap' | 'columns'> {
+  const { x, y, w, h } = room;
+  for (const size of ['large', 'line', 'square'] as const) {
+    const { height, gap, inset, icon, spacing } = TILE_SIZES[size];
+    const rows = Math.floor((h + gap) / (height + gap));
+    const needed = Math.max(1, Math.ceil(tiles.length / rows));
+    const most = Math.floor((w + gap) / needed - gap);
+    // Only tiles that may fit are worded and measured.
+    if (rows < 1 || most < height) continue;
+    const widthOf = size === 'square' ? squareWidth : lineWidth;
+    const widest = Math.max(height, ...tiles.map((tile) => widthOf(wholeTile(tile), measure)));
+    const least = widest + (size === 'large' ? inset + icon + spacing : 0) / 2;
+    const wide = size === 'square' ? least : Math.min(most, least + STATE_WIDTH);
+    if (least <= most)
+      return { first: { x, y, w: wide, h: height }, gap, columns: Math.floor((w + gap) / (wide + gap)) };
+  }
+  const size = Math.min(TILE_SIZES.square.height, gridOf(Math.max(1, tiles.length), w, h, 1).size);
   const pitch = size >= 4 ? Math.floor(size) : size;
   const gap = pitch >= 12 ? 2 : pitch >= 4 ? 1 : 0;
   return { first: { x, y, w: pitch - gap, h: pitch - gap }, gap, columns: Math.max(1, Math.floor(w / pitch + 1e-6)) };

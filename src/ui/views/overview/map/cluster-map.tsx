@@ -15,6 +15,7 @@ import { useTools, wholeView } from '../../../state/tools.ts';
 import { useMeasure } from '../../canvas/measure.ts';
 import { measureIn } from '../../canvas/objects/object-boxes.ts';
 import { type ObjectShape, registerShapes } from '../../canvas/objects/view-shapes.ts';
+import { ICON_SHEET } from './icons.tsx';
 import { KillButtons } from './kill-buttons.tsx';
 import { MapPainter } from './map-painter.ts';
 import { Outline } from './outline.tsx';
@@ -80,6 +81,7 @@ export default function ClusterMap(): JSX.Element {
     >
       <canvas aria-label={summary} className="absolute inset-0 h-full w-full" ref={lower} role="img" />
       <canvas className="pointer-events-none absolute inset-0 h-full w-full" ref={upper} />
+      {ICON_SHEET}
       {scene && scene.zones.length > 0 && <ZoneButtons scene={scene} />}
       {scene?.shown.followed && (
         <Suspense fallback={<div aria-busy="true" />}>

@@ -17,7 +17,7 @@ export function drawLoads(frame: Frame): void {
   for (const node of scene.nodes) {
     const card = cardBox(scene, node.name, view);
     if (!overlaps(card, { x: 0, y: 0, w: scene.width, h: scene.height })) continue;
-    const plan = planCard(node, card);
+    const plan = planCard(scene, node, view);
     for (const [index, { container }] of node.tiles.entries()) {
       const load = loadOf(scene.shown, container);
       if (load) drawLoad(frame, load, tileBox(plan, index));
@@ -33,7 +33,7 @@ function drawLoad(frame: Frame, { busy, waiting }: TaskLoad, { x, y, w, h }: Box
   ctx.fillStyle = busyColour(busy);
   ctx.fillRect(x, y + h - bar, w * busy, bar);
   if (!isQueued || h < 36) return;
-  const foot = { x, y: y + h - 14, w, h: 14 };
+  const foot = { x, y: y + h - 15, w, h: 15 };
   drawBox(frame, foot, 0, palette.danger);
   drawText(frame, [queueText(waiting), String(waiting)], foot, { color: palette.onInverse, weight: 700, align: 0.5 });
 }

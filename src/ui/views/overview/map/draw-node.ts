@@ -1,77 +1,77 @@
 /** Draws a node as the Overview's card. Nothing reaches beyond its box, so it can be repainted alone. */
 import type { Palette } from '../../../look/palette.ts';
-import type { Box } from '../../../state/geometry.ts';
-import { type CardPlan, LINE_HEIGHT, planCard, tileBox } from './card-plan.ts';
-import { drawCondition, drawCrown } from './draw-glyphs.ts';
-import { drawTile, tileStyle } from './draw-tile.ts';
+import { clipped, rulerOf } from '../../canvas/fit-words.ts';
+import { conditionNote } from '../../canvas/node-condition.ts';
+import { roleOf } from '../../parts/role-badge.tsx';
+import { CARD_FORMS, LINE, SMALL_TYPE } from '../../parts/sizes.ts';
+import { type CardPlan, tileBox } from './card-plan.ts';
+import { drawTile, sizeOf, tileStyle } from './draw-tile.ts';
 import { drawBox, drawText, type Edge, type Frame } from './frame.ts';
+import { drawIcon } from './icons.tsx';
 import type { MapNode } from './map-model.ts';
-import { grown } from './scene.ts';
 
-const SIGN_WIDTH = 17;
-/** A second symbol must leave this much of the header to the name. */
-const NAME_WIDTH = 48;
-
-export function cardStyle({ tone }: MapNode, palette: Palette): { fill: string; edge: Edge } {
+/** The edge tells what the card has no room to say: a fault that no status names, and the leader without a badge. */
+export function cardStyle({ tone, line }: MapNode, palette: Palette, plan?: CardPlan): { fill: string; edge: Edge } {
   const fill = tone === 'failed' ? palette.dangerSoft : palette.card;
-  if (tone === 'leader' || tone === 'candidate')
-    return { fill, edge: { color: palette.accent, width: tone === 'leader' ? 3 : 2 } };
-  if (tone === 'down') return { fill, edge: { color: palette.danger, width: 2 } };
-  if (tone === 'failed' || tone === 'unreachable')
-    return { fill, edge: { color: palette.danger, width: 2, isDashed: true } };
-  return { fill, edge: { color: palette.nodeEdge, width: 1, isDashed: tone === 'outside' } };
+  const isDashed = tone === 'failed' || tone === 'unreachable';
+  if (isDashed || (line.tone === 'danger' ? !plan?.status : tone === 'down'))
+    return { fill, edge: { color: palette.danger, width: 1.5, isDashed } };
+  const color = !plan?.badge && (tone === 'leader' || tone === 'candidate') ? palette.accent : palette.nodeEdge;
+  // A line of one pixel is several times cheaper to draw than a wider one.
+  return { fill, edge: { color, width: plan?.status ? 1.25 : 1, isDashed: tone === 'outside' } };
 }
 
-export function drawNode(frame: Frame, node: MapNode, box: Box): void {
+export function drawNode(frame: Frame, node: MapNode, plan: CardPlan): void {
   const { ctx, palette } = frame;
-  const plan = planCard(node, box);
-  const { fill, edge } = cardStyle(node, palette);
-  // Without room for a note on a fault, the edge tells of it.
-  const hidesFault =
-    node.tone === 'member' && plan.notes.length === 0 && node.notes.some(({ tone }) => tone === 'danger');
-  const radius = Math.min(10, box.h / 6);
-  drawBox(frame, box, radius, fill, hidesFault ? { color: palette.danger, width: 2 } : edge);
-  if (plan.header) drawHeader(frame, node, plan, plan.header);
+  const { box } = plan;
+  const { fill, edge } = cardStyle(node, palette, plan);
+  const radius = Math.min(CARD_FORMS.narrow.radius, box.h / 6);
+  drawBox(frame, box, radius, fill, edge);
   drawTiles(frame, node, plan);
-  if (node.tone === 'leader' && Math.min(box.w, box.h) >= 14) drawCrown(frame, plan.sign);
-  const [condition] = node.conditions;
-  if (condition && !plan.header && !node.isManager && Math.min(box.w, box.h) >= 14) {
-    drawBox(frame, grown({ ...plan.sign, w: 0, h: 0 }, 7), 7, fill);
-    drawCondition(frame, plan.sign, condition);
-  }
+  drawBadge(frame, node, plan);
+  drawWords(frame, node, plan);
   if (node.meters.some(({ isNearlyFull }) => isNearlyFull)) {
     ctx.fillStyle = palette.inverse;
     ctx.fillRect(box.x + radius, box.y + box.h - 3, box.w - 2 * radius, 3);
   }
 }
 
-function drawHeader(frame: Frame, node: MapNode, { hasRoleLine, notes }: CardPlan, header: Box): void {
-  const { name, role, tone, hasTimer, isManager } = node;
-  const { t1, t2, accent, danger } = frame.palette;
-  const sign = tone === 'leader' || hasTimer ? SIGN_WIDTH : 0;
-  const lineAt = (index: number): Box => ({ ...header, y: header.y + index * LINE_HEIGHT });
-  // Hosts tend to differ at the end of their names.
-  const names = [name, ...[16, 10, 6, 3, 1].map((letters) => `…${name.slice(-letters)}`)];
-  let free = header.w - (hasRoleLine ? 0 : sign);
-  const symbols = node.conditions.slice(0, Math.max(1, Math.floor((free - NAME_WIDTH) / SIGN_WIDTH)));
-  for (const condition of symbols.reverse()) {
-    drawCondition(frame, { x: header.x + free - 7, y: header.y + header.h / 2 }, condition);
-    free -= SIGN_WIDTH;
+/** A worker's condition takes the place of its role, unless the status says it. */
+function drawBadge(frame: Frame, node: MapNode, { badge, status }: CardPlan): void {
+  if (!badge) return;
+  const { accent, card, danger, nodeEdge, onInverse, t2 } = frame.palette;
+  const role = roleOf({ ...node, power: node.conditions[0] !== 'off' });
+  const condition = role === 'worker' && !status ? node.conditions[0] : undefined;
+  const usual = role === 'off' || role === 'failed' ? danger : role === 'leader' || node.isManager ? accent : t2;
+  const color = condition ? frame.palette[conditionNote(condition).tone] : usual;
+  const edge = { color: color === t2 ? nodeEdge : color, width: role === 'candidate' ? 3 : 1 };
+  drawBox(frame, badge, badge.h / 2, role === 'leader' ? accent : card, edge);
+  const share = badge.h > LINE ? 0.54 : 0.62;
+  drawIcon(frame, condition ?? `role ${role}`, badge, share, role === 'leader' ? onInverse : color);
+}
+
+function drawWords(frame: Frame, { name, line, belief }: MapNode, { name: title, status, body, foot }: CardPlan): void {
+  if (!title) return;
+  const { palette, scene } = frame;
+  const small = rulerOf(scene.measure, SMALL_TYPE, 600);
+  const size = scene.measure(name, title.type, 700) <= title.w ? title.type : SMALL_TYPE;
+  const text = clipped([name], title.w, rulerOf(scene.measure, size, 700), 'end');
+  const taken = drawText(frame, [text], title, { color: palette.t1, weight: 700, size });
+  if (!status) return;
+  const color = palette[line.tone === 'plain' ? 't3' : line.tone];
+  const said = drawText(frame, [clipped(line.wordings, status.w, small, 'start')], status, { color, weight: 600 });
+  for (const [index, fact] of foot.entries()) {
+    const row = { ...body, y: body.y + body.h - (foot.length - index) * LINE, h: LINE };
+    drawText(frame, [clipped([fact], row.w, small, 'start')], row, { color: palette.t2 });
   }
-  const taken =
-    drawText(frame, names, { ...header, w: free }, { color: t1, weight: 700, size: header.w >= 110 ? 14 : 12 }) + 4;
-  const color = tone === 'failed' ? danger : tone === 'leader' || tone === 'candidate' ? accent : t2;
-  const style = { color, weight: color === t2 ? 400 : 600 };
-  const beside = { ...header, x: header.x + taken, w: free - taken };
-  const unsaid = notes.length === 0 ? node.notes.find((note) => note.tone === 'accent') : undefined;
-  if (hasRoleLine) drawText(frame, [role], { ...lineAt(1), x: header.x + sign, w: header.w - sign }, style);
-  else if (isManager || tone !== 'member') drawText(frame, [role], beside, { ...style, align: 1 });
-  else if (unsaid) drawText(frame, [unsaid.text], beside, { color: accent, weight: 600, align: 1 });
-  for (const [index, { text, tone: kind }] of notes.entries()) {
-    const wordings = [text, ...[24, 16, 10].map((letters) => `${text.slice(0, letters)}…`)];
-    const look = kind === 'plain' ? { color: t2 } : { color: frame.palette[kind], weight: 600 };
-    drawText(frame, wordings, lineAt(index + (hasRoleLine ? 2 : 1)), look);
-  }
+  const free = title.x + title.w - (status.y === title.y ? status.x + said : title.x + taken) - 6;
+  const believed = belief?.wordings.find((one) => small(one) + LINE + 6 <= free);
+  if (!believed) return;
+  const w = small(believed) + LINE + 6;
+  const tag = { ...title, x: title.x + title.w - w, w };
+  drawBox(frame, tag, 5, palette.accentSoft);
+  drawIcon(frame, 'role leader', { ...tag, w: LINE + 2 }, 12 / tag.h, palette.accent);
+  drawText(frame, [believed], { ...tag, x: tag.x + LINE + 2 }, { color: palette.accent, weight: 600 });
 }
 
 /** Neighbours that look alike share their style and, where no gap parts them, one rectangle per row. */
@@ -79,8 +79,8 @@ function drawTiles(frame: Frame, { tiles }: MapNode, plan: CardPlan): void {
   const { ctx, service } = frame;
   for (let index = 0; index < tiles.length; ) {
     const { look, hueIndex, outdated, serviceId } = tiles[index]!;
-    const style = tileStyle(tiles[index]!, frame);
-    if (frame.scene.shown.followed) style.ink = 'transparent';
+    const usual = tileStyle(tiles[index]!, frame, sizeOf(plan.first));
+    const style = frame.scene.shown.followed ? { ...usual, ink: 'transparent', stateInk: 'transparent' } : usual;
     let end = index + 1;
     while (tiles[end]?.look === look && tiles[end]!.hueIndex === hueIndex && tiles[end]!.outdated === outdated) end++;
     // The tiles that a followed request passes are drawn again on the upper canvas.

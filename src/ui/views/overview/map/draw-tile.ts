@@ -1,78 +1,85 @@
-/** Draws a task with the fills and edges that `overview.css` gives its look. */
-import { inkOnFill, serviceIdentity } from '../../../look/identity.ts';
+/** Draws a task with the fills and edges that `task-looks.ts` gives its look. */
+import { cached } from '../../../../lib/cached.ts';
+import { serviceIdentity } from '../../../look/identity.ts';
 import type { Box } from '../../../state/geometry.ts';
-import type { Tile } from '../model/tiles.ts';
+import { SMALL_TYPE, TILE_SIZES, type TileSize } from '../../parts/sizes.ts';
+import { TASK_LOOKS, type TaskPaint, taskPaint } from '../../parts/task-looks.ts';
+import type { Tile } from '../../parts/tile.ts';
+import { squareFace, type TileFace, tileFace } from '../../parts/tile-face.ts';
 import { drawBox, drawText, type Edge, type Frame, stroke } from './frame.ts';
+import { drawIcon } from './icons.tsx';
 import { type MapTile, wholeTile } from './steady-tile.ts';
 
-export interface TileStyle {
-  fill: string;
-  edge: Edge;
-  ink: string;
+export interface TileStyle extends TaskPaint {
+  size: TileSize;
   /** The one colour of a tile that is too small for an edge. */
   speck: string;
   /** An earlier service has the same hue. */
-  isMarked?: boolean;
+  isMarked: boolean;
 }
 
-export function tileStyle({ look, hueIndex, outdated }: MapTile, { theme, palette }: Frame): TileStyle {
-  const { fill, edge, ink, striped: isMarked } = serviceIdentity(hueIndex, theme);
-  const { stage, danger, t1 } = palette;
-  const dashed = (color: string, width = 1.5): Edge => ({ color, width, isDashed: true });
-  switch (look) {
-    case 'running': {
-      const speck = outdated ? `${fill}73` : fill;
-      return { fill, edge: { color: `${edge}8c`, width: 1 }, ink: outdated ? inkOnFill : ink, speck, isMarked };
-    }
-    case 'ailing':
-      return { fill, edge: dashed(danger, 2), ink, speck: danger, isMarked };
-    case 'starting':
-      return { fill: stage, edge: { color: edge, width: 1.5 }, ink: t1, speck: palette.line2 };
-    case 'pending':
-    case 'comes':
-      return { fill: stage, edge: dashed(edge), ink: t1, speck: palette.line2 };
-    case 'failed':
-    case 'goes':
-      return { fill: palette.dangerSoft, edge: dashed(danger), ink: danger, speck: danger };
-    case 'unconfirmed':
-      return { fill: stage, edge: dashed(danger), ink: t1, speck: palette.line2 };
-    case 'ended':
-      return { fill: stage, edge: dashed(palette.line2, 1), ink: palette.t3, speck: palette.line };
-  }
+/** A lower square has no room for its number. */
+const NUMBERED_FROM = 20;
+
+export const sizeOf = ({ h }: Box): TileSize =>
+  h === TILE_SIZES.large.height ? 'large' : h === TILE_SIZES.line.height ? 'line' : 'square';
+
+/** Mixing the colours anew for each of a thousand cards would show. */
+const stylesByFrame = new WeakMap<Frame, Map<string, TileStyle>>();
+
+export function tileStyle(tile: MapTile, frame: Frame, size: TileSize): TileStyle {
+  const { theme, palette } = frame;
+  const styles = cached(stylesByFrame, frame, () => new Map());
+  const key = `${tile.look} ${tile.hueIndex} ${tile.outdated} ${size}`;
+  if (styles.has(key)) return styles.get(key)!;
+  const { fill, striped: isMarked } = serviceIdentity(tile.hueIndex, theme);
+  const running = tile.outdated ? `${fill}73` : fill;
+  const speck = tile.look === 'running' ? running : TASK_LOOKS[tile.look].isAlarming ? palette.danger : palette.line2;
+  const style = { ...taskPaint(tile, size === 'square', theme, (token) => palette[token]), size, speck, isMarked };
+  styles.set(key, style);
+  return style;
 }
 
-export function drawTile(frame: Frame, tile: MapTile, box: Box, style = tileStyle(tile, frame)): void {
+/** Without a `face`, the tile shows what fits its box. */
+export function drawTile(frame: Frame, tile: MapTile, box: Box, style: TileStyle, face?: TileFace): void {
   const { ctx } = frame;
   const { x, y, w, h } = box;
+  const { size, surface, edge: color } = style;
   if (h < 10) {
     // Plain rectangles are several times cheaper than paths, and there are thousands.
     const [left, top] = [Math.round(x), Math.round(y)];
-    if (h >= 5 && tile.look !== 'running') {
-      drawBox(frame, { x: left, y: top, w, h }, 0, style.fill, { color: style.edge.color, width: 1 });
-      return;
-    }
     ctx.fillStyle = style.speck;
-    ctx.fillRect(left, top, Math.max(1, Math.round(x + w) - left), Math.max(1, Math.round(y + h) - top));
+    if (h >= 5 && tile.look !== 'running') drawBox(frame, { x: left, y: top, w, h }, 0, surface, { color, width: 1 });
+    else ctx.fillRect(left, top, Math.max(1, Math.round(x + w) - left), Math.max(1, Math.round(y + h) - top));
     return;
   }
   // Dashes would break up a small tile.
-  const edge = h < 14 && style.edge.isDashed ? { color: style.edge.color, width: 1 } : style.edge;
-  drawBox(frame, box, Math.min(7, h / 4), style.fill, edge);
-  if (tile.outdated && tile.look === 'running') drawBox(frame, box, Math.min(7, h / 4), '#ffffff99');
+  const edge = h < 14 && style.isDashed ? { color, width: 1 } : { color, width: style.width, isDashed: style.isDashed };
+  drawBox(frame, box, Math.min(TILE_SIZES[size].radius, h * 0.3), surface, edge);
   if (style.isMarked) drawStripes(frame, { ...box, w: 7 }, 4, { color: style.ink, width: 1 });
-  if (w >= 26) drawWords(frame, wholeTile(tile), box, style.ink);
+  if (h < NUMBERED_FROM) return;
+  const whole = wholeTile(tile);
+  const { measure } = frame.scene;
+  // A number that is too long gives way to the icon.
+  const square = measure(whole.initial, SMALL_TYPE, 700) <= w ? whole : { ...whole, initial: '' };
+  const fitted = face ?? (size === 'square' ? squareFace(square) : tileFace(whole, size, w, measure, false));
+  if (fitted) drawFace(frame, whole, box, style, fitted);
 }
 
-function drawWords(frame: Frame, { label, initial, states, look, isPlain }: Tile, box: Box, color: string): void {
-  if (box.w === box.h) {
-    drawText(frame, [initial], box, { color, weight: 700, align: 0.5 });
-    return;
-  }
-  const hasState = box.h >= 36 && !isPlain;
-  const line = { x: box.x + 6, y: box.y + (hasState ? 4 : 0), w: box.w - 7, h: hasState ? 16 : box.h };
-  const width = drawText(frame, [label, `…${label.slice(-8)}`, initial], line, { color, weight: 700 });
-  if (look === 'failed') frame.ctx.fillRect(line.x, line.y + line.h / 2, width, 1);
-  if (hasState) drawText(frame, states, { ...line, y: line.y + line.h }, { color });
+function drawFace(frame: Frame, { kind, look }: Tile, box: Box, style: TileStyle, face: TileFace): void {
+  const { size, lines, type, icon, state } = face;
+  const { inset, icon: side, spacing } = TILE_SIZES[size];
+  const chip = size === 'square' ? box : { x: box.x + inset, y: box.y + (box.h - side) / 2, w: side, h: side };
+  if (icon && size !== 'square') drawBox(frame, chip, side * 0.29, style.chip);
+  if (icon) drawIcon(frame, icon === 'state' ? `state ${look}` : `kind ${kind}`, chip, 0.64, style.chipInk);
+  const left = size === 'square' ? 0 : icon ? inset + side + spacing : 6;
+  const hasStateBelow = size === 'large' && state !== '';
+  const h = Math.min(15, box.h / (lines.length + Number(hasStateBelow)));
+  const row = { ...box, x: box.x + left, y: box.y + (box.h - h * (lines.length + Number(hasStateBelow))) / 2, h };
+  const name = { color: style.ink, weight: 700, size: type, align: size === 'square' ? 0.5 : 0 } as const;
+  const [taken = 0] = lines.map((line, index) => drawText(frame, [line], { ...row, y: row.y + index * h }, name));
+  const rest = hasStateBelow ? { ...row, y: row.y + lines.length * h } : { ...row, x: row.x + taken };
+  if (state) drawText(frame, [hasStateBelow ? state : ` · ${state}`], rest, { color: style.stateInk, weight: 500 });
 }
 
 function drawStripes(frame: Frame, box: Box, pitch: number, edge: Edge): void {

@@ -1,7 +1,8 @@
 /** One painting of a canvas, and the boxes, lines and texts that all marks are made of. Coordinates are screen pixels. */
 import { fontUi, type Palette, type Theme } from '../../../look/palette.ts';
-import type { Box, View } from '../../../state/geometry.ts';
+import type { Box, Point, View } from '../../../state/geometry.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
+import { SMALL_TYPE } from '../../parts/sizes.ts';
 import type { Scene } from './scene.ts';
 
 export interface Frame {
@@ -49,6 +50,15 @@ export function drawLine(frame: Frame, line: Polyline, edge: Edge): void {
   stroke(frame, edge);
 }
 
+export function drawCross(frame: Frame, { x, y }: Point, color: string): void {
+  frame.ctx.beginPath();
+  for (const dy of [-4, 4]) {
+    frame.ctx.moveTo(x - 4, y - dy);
+    frame.ctx.lineTo(x + 4, y + dy);
+  }
+  stroke(frame, { color, width: 2 });
+}
+
 export interface TextStyle {
   color: string;
   weight?: number;
@@ -60,7 +70,7 @@ export interface TextStyle {
 /** Draws the first of the wordings that fits into the box. Returns its width, or 0 if none fits. */
 export function drawText(frame: Frame, wordings: readonly string[], box: Box, style: TextStyle): number {
   const { ctx, scene } = frame;
-  const { color, weight = 400, size = 12, align = 0 } = style;
+  const { color, weight = 400, size = SMALL_TYPE, align = 0 } = style;
   const text = box.h >= size && wordings.find((one) => scene.measure(one, size, weight) <= box.w);
   if (!text) return 0;
   const width = scene.measure(text, size, weight);

@@ -9,17 +9,18 @@ import type { MapTile } from './steady-tile.ts';
 /** Nobody can aim at a smaller tile, so a click on it means its node. */
 export const SMALLEST_TARGET = 8;
 
-/** `slack` widens the targets. */
+/** `slack` widens the targets. A count of pending tasks stands for their service, or for the first of them if they have several. */
 export function objectAt(scene: Scene, view: View, point: Point, slack: number): ObjectRef | null {
   const nearest = <Item>(items: readonly Item[], boxAt: (item: Item, index: number) => Box): Item | undefined => {
     const distances = items.map((item, index) => distanceTo(boxAt(item, index), point));
     return items[distances.indexOf(distances.reduce((least, one) => Math.min(least, one), slack))];
   };
   const waiting = nearest(scene.tray?.tiles ?? [], ({ box }) => box);
-  if (waiting) return waiting.tile.ref;
+  if (waiting)
+    return waiting.counted && waiting.tile.serviceId ? `service:${waiting.tile.serviceId}` : waiting.tile.ref;
   const node = nearest(scene.nodes, ({ name }) => cardBox(scene, name, view));
   if (!node) return null;
-  const plan = planCard(node, cardBox(scene, node.name, view));
+  const plan = planCard(scene, node, view);
   const tiles = plan.first.h >= SMALLEST_TARGET ? node.tiles : [];
   return nearest(tiles, (_, index) => tileBox(plan, index))?.ref ?? `machine:${node.name}`;
 }
@@ -39,7 +40,7 @@ export function boxOf(scene: Scene, view: View, ref: ObjectRef): Box | null {
   const host = taskWithId(scene.shown, id)?.machine;
   for (const node of scene.nodes) {
     const index = kind === 'container' || node.name === host ? node.tiles.findIndex(isMeant) : -1;
-    if (index >= 0) return tileBox(planCard(node, cardBox(scene, node.name, view)), index);
+    if (index >= 0) return tileBox(planCard(scene, node, view), index);
   }
-  return scene.tray?.tiles.find(({ tile }) => isMeant(tile))?.box ?? null;
+  return scene.tray?.tiles.find(({ tile, counted = [tile] }) => counted.some(isMeant))?.box ?? null;
 }

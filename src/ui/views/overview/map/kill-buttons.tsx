@@ -11,7 +11,6 @@ import { type Box, overlaps } from '../../../state/geometry.ts';
 import { machineNamed, splitRef } from '../../../state/rows.ts';
 import { useTools } from '../../../state/tools.ts';
 import { PowerButton } from '../../canvas/controls/power-button.tsx';
-import { powerWord } from '../layout/card-layout.ts';
 import { boxOf } from './hit-test.ts';
 import type { Scene } from './scene.ts';
 import { wholeTile } from './steady-tile.ts';
@@ -39,7 +38,7 @@ interface Props {
   box: Box;
 }
 
-const SHAPE: CSSProperties = { position: 'absolute', height: HEIGHT, minHeight: 0, minWidth: 0, fontSize: 12, gap: 4 };
+const SHAPE: CSSProperties = { position: 'absolute', height: HEIGHT, minHeight: 0, minWidth: 0, fontSize: 13, gap: 4 };
 
 /** The button touches its object, so the pointer reaches it without passing another. It never appears under the pointer. */
 function attachedTo({ x, y, w, h }: Box, { width, height }: Scene, wanted: 'above' | 'below'): CSSProperties {
@@ -54,7 +53,7 @@ function NodeButton({ scene, target, box }: Props): JSX.Element | null {
   if (power === undefined || scene.nodes.find((node) => node.name === name)?.tone === 'laptop') return null;
   const label = power ? t`Kill ${name}` : t`Start ${name}`;
   const isInside = box.w >= HOLDS.icon && box.h >= HEIGHT;
-  const word = box.w >= HOLDS.word ? powerWord(power, 'beside') : undefined;
+  const word = box.w >= HOLDS.word ? (power ? t`Kill` : t`Start`) : undefined;
   const corner = { top: Math.max(0, box.y - 4), right: Math.max(0, scene.width - box.x - box.w) };
   return (
     <PowerButton

@@ -9,18 +9,24 @@ import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { reservedByNode } from '../../../state/reservations.ts';
 import { nodeOfMachine, nodeWithId, taskWithId } from '../../../state/rows.ts';
+import { linkNotes } from '../../canvas/link-notes.ts';
 import { hostCondition, type NodeCondition, nodeConditions } from '../../canvas/node-condition.ts';
+import { beliefOf, type StatusLine, statusLine, TIME } from '../../canvas/node-line.ts';
 import { missedHeartbeats } from '../../canvas/node-problems.ts';
+import { type NodeStatus, type Note, nodeStatus, secondsText } from '../../canvas/node-status.ts';
 import { GHOST_MICROS, hasEnded, isWantedDown } from '../../canvas/task-states.ts';
+import { cutsOf } from '../../canvas/tools/cuts.ts';
 import { knownLooks } from '../model/known-looks.ts';
 import { type NodeModel, type OverviewModel, overviewModel, serviceLooks } from '../model/model.ts';
-import { countdownText, type NodeStatus, type Note, nodeStatus } from '../model/node-status.ts';
 import { sessionOf } from '../model/sessions.ts';
 import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
 import { isSteady, type MapTile, steadyTile, wholeTile } from './steady-tile.ts';
 
 export type MapNode = NodeStatus &
-  Pick<NodeModel, 'name' | 'isManager' | 'session'> & { tiles: MapTile[]; conditions: NodeCondition[] };
+  Pick<NodeModel, 'name' | 'isManager' | 'session' | 'line' | 'belief'> & {
+    tiles: MapTile[];
+    conditions: NodeCondition[];
+  };
 
 export interface MapModel extends Pick<OverviewModel, 'pending' | 'raft' | 'leader' | 'islands'> {
   nodes: MapNode[];
@@ -51,7 +57,8 @@ export class MapModeller {
     this.#grouped = groupTasks(snapshot.tasks, this.#grouped);
     const { raft, leader, islands } = this.#updateTiles(snapshot, shown);
     const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
-    const common = JSON.stringify([leader, raft?.links, [...members], snapshot.nodes.length, !snapshot.stale]);
+    const { odd } = cutsOf(snapshot);
+    const common = JSON.stringify([leader, raft?.links, odd, [...members], snapshot.nodes.length, !snapshot.stale]);
     const nodes = shown.machines.map((machine): MapNode => {
       const { name } = machine;
       const node = nodeOfMachine(snapshot, name);
@@ -62,12 +69,16 @@ export class MapModeller {
         if (known.value.tiles !== tiles) known.value = { ...known.value, tiles };
         return known.value;
       }
-      const status = timedStatus(machine, node, snapshot);
+      const status = nodeStatus(machine, node, snapshot);
+      status.notes.push(...linkNotes(name, odd, snapshot.links), ...holdingNotes(machine));
       const isManager = snapshot.quorum ? members.has(name) : machine.role === 'manager';
+      const belief = beliefOf(machine, node, snapshot);
       const facts = {
         ...status,
         name,
         isManager,
+        line: timedLine(statusLine(status, belief !== null), machine, snapshot),
+        belief,
         conditions: nodeConditions(snapshot, machine),
         session: sessionOf(machine, status, leader, snapshot),
       };
@@ -170,22 +181,15 @@ function statusInputs(common: string, machine: MachineView, node: NodeView | und
     reserved?.nanoCpus,
     reserved?.memoryBytes,
   ];
-  if (node?.silence)
-    inputs.push(findings, Math.ceil((node.silence.downAt - now) / 1e6), missedHeartbeats(node.silence, now).length);
+  if (node?.silence) inputs.push(findings, missedHeartbeats(node.silence, now).length);
   return inputs;
 }
 
-/** Returns the status with its countdowns spelled out. */
-function timedStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeStatus {
-  const status = nodeStatus(machine, node, snapshot);
-  const { raft } = machine;
-  const ends = { down: node?.silence?.downAt, election: raft && raft.electionTimerStarted + raft.electionTimeout };
-  const notes = status.notes.map((note) =>
-    note.countdown
-      ? { ...note, text: countdownText(note.countdown, (ends[note.countdown] ?? 0) - snapshot.now) }
-      : note,
-  );
-  return { ...status, notes: [...notes, ...holdingNotes(machine)] };
+/** Spells out the seconds of the election timer. */
+function timedLine(line: StatusLine, { raft }: MachineView, { now }: Snapshot): StatusLine {
+  if (!raft) return line;
+  const left = secondsText(raft.electionTimerStarted + raft.electionTimeout - now);
+  return { ...line, wordings: line.wordings.map((text) => text.replace(TIME, left)) };
 }
 
 /** The map only names these. Comparing volumes between nodes, as cards do, would visit every task for each. */
@@ -194,5 +198,5 @@ function holdingNotes({ volumes = [], secrets = [], configs = [] }: MachineView)
     ...volumes.flatMap(({ name, anonymous }) => (anonymous ? [] : t`Volume ${name}`)),
     ...secrets.map((name) => t`Secret ${name}`),
     ...configs.map((name) => t`Config ${name}`),
-  ].map((text) => ({ text, tone: 'plain' }));
+  ].map((text) => ({ text, tone: 'plain', kind: 'plate' }));
 }

@@ -5,8 +5,8 @@ import type { Place } from '../../../../protocol/request-story.ts';
 import { useFollowed } from '../../../state/followed.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { useTools } from '../../../state/tools.ts';
+import { boxStyle } from '../../canvas/geometry.ts';
 import RequestLayer from '../../canvas/request/request-layer.tsx';
-import { boxStyle } from '../labels/label.ts';
 import { placeBox, restShare, stepLine } from './request-lines.ts';
 import type { Scene } from './scene.ts';
 
@@ -36,7 +36,7 @@ export default function MapRequest({ scene }: { scene: Scene }): JSX.Element | n
         .map((is) => (
           <b
             key={is}
-            className="absolute z-6 grid place-content-center rounded-full border-2 border-t1 bg-stage text-caption"
+            className="absolute z-6 grid place-content-center rounded-full border-2 border-t1 bg-stage text-small"
             style={boxStyle(placeBox(scene, view, { is })!)}
           >
             {is === 'client' ? t`Client` : t`Internet`}

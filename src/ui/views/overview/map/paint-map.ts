@@ -1,9 +1,9 @@
 import { overlaps } from '../../../state/geometry.ts';
 import { lengthOf, pointAlong } from '../../canvas/geometry.ts';
 import { jagged } from '../../canvas/jagged.ts';
-import { drawCross } from './draw-glyphs.ts';
+import { planCard } from './card-plan.ts';
 import { drawNode } from './draw-node.ts';
-import { drawBox, drawLine, drawText, type Frame } from './frame.ts';
+import { drawBox, drawCross, drawLine, drawText, type Frame } from './frame.ts';
 import type { Place } from './node-positions.ts';
 import { raftArc, riftLines, sessionDrop } from './routes.ts';
 import { beyondLeader, cardBox, onScreen, type Scene, zoneFoot } from './scene.ts';
@@ -45,7 +45,7 @@ export function paintMap(frame: Frame, before: Scene | null): number {
       ctx.fillStyle = areas.find((area) => overlaps(area, box))?.fill ?? (node.isManager ? bandColor : palette.stage);
       ctx.fillRect(box.x, box.y, box.w, box.h);
     }
-    drawNode(frame, node, box);
+    drawNode(frame, node, planCard(scene, node, view));
     painted++;
   }
   return painted;
@@ -59,7 +59,7 @@ function drawPartition(frame: Frame): void {
     drawText(frame, titles, zoneFoot(scene, index, view).title, {
       color: hasQuorum ? palette.accent : palette.danger,
       weight: 600,
-      size: scene.width < 600 ? 12 : 14,
+      size: scene.width < 600 ? 13 : 14,
     });
 }
 

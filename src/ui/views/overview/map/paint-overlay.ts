@@ -9,18 +9,18 @@ import { elapsedShare } from '../../canvas/marks/mark.ts';
 import { isOnSession } from '../../canvas/marks/message-looks.ts';
 import type { MessageMark } from '../../canvas/marks/message-marks.ts';
 import { placed } from '../../canvas/marks/sprite.ts';
+import { SMALL_TYPE } from '../../parts/sizes.ts';
 import { planCard } from './card-plan.ts';
-import { drawCross, drawHeart, drawTimer } from './draw-glyphs.ts';
 import { drawLoads } from './draw-loads.ts';
-import { drawTile } from './draw-tile.ts';
-import { drawBox, drawLine, drawText, type Frame } from './frame.ts';
+import { drawTile, sizeOf, tileStyle } from './draw-tile.ts';
+import { drawBox, drawCross, drawLine, drawText, type Frame, stroke } from './frame.ts';
 import { partyTile } from './request-lines.ts';
 import { raftArc, sessionDrop, sessionPath } from './routes.ts';
 import { beyondLeader, cardBox, grown, zoneFoot } from './scene.ts';
 
 /** More of these would hide the nodes, whose own edges tell the same. */
 const MOST = { brokenSessions: 6, labels: 4 } as const;
-const HEART_PITCH = 14;
+const BEAT_PITCH = 14;
 
 export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now: Micros, reducedMotion: boolean): void {
   const { ctx, scene, view, palette } = frame;
@@ -28,13 +28,11 @@ export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now:
   drawLoads(frame);
   for (const node of scene.nodes) {
     const raft = node.hasTimer && machineNamed(scene.shown, node.name)?.raft;
-    if (!raft) continue;
-    const { sign } = planCard(node, cardBox(scene, node.name, view));
-    drawTimer(frame, sign, 1 - (now - raft.electionTimerStarted) / raft.electionTimeout);
+    const badge = raft && planCard(scene, node, view).badge;
+    if (badge) drawTimer(frame, badge, 1 - (now - raft.electionTimerStarted) / raft.electionTimeout);
   }
   const { followed } = scene.shown;
   if (followed) drawParties(frame, followed);
-  else drawBrokenSessions(frame);
   for (const [index, { name, value, totals, powered }] of scene.zones.entries()) {
     const { title } = zoneFoot(scene, index, view);
     const wordings = [...totals.flatMap((total) => [`${name}: ${total}`, `${value}: ${total}`]), name, value];
@@ -42,22 +40,29 @@ export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now:
     drawText(frame, wordings, title, { color: powered.length > 0 ? palette.t1 : palette.danger, weight: 600 });
   }
   drawFlights(frame, flights, now, reducedMotion);
+  if (!followed) drawBrokenSessions(frame);
   if (!scene.tray || followed) return;
-  const { box, title, tiles, more } = scene.tray;
-  const [line, style] = [
-    { ...box, x: box.x + 8, w: box.w - 10 },
-    { color: palette.t2, weight: 600 },
-  ];
+  const { box, title, tiles } = scene.tray;
   drawBox(frame, box, 8, palette.raise);
-  drawText(frame, [title], line, style);
-  for (const one of tiles) drawTile(frame, one.tile, one.box);
-  if (more > 0) drawText(frame, [`+${more}`], line, { ...style, align: 1 });
+  drawText(frame, [title], { ...box, x: box.x + 8 }, { color: palette.t2, weight: 600 });
+  for (const { tile, box: own, face } of tiles) drawTile(frame, tile, own, tileStyle(tile, frame, face.size), face);
+}
+
+/** Draws the ring of an election timer, of which the share `left` remains, on the edge of a badge. */
+function drawTimer(frame: Frame, { x, y, w }: Box, left: number): void {
+  const arc = (share: number, color: string): void => {
+    frame.ctx.beginPath();
+    frame.ctx.arc(x + w / 2, y + w / 2, w / 2 - 0.5, -Math.PI / 2, (2 * share - 0.5) * Math.PI);
+    stroke(frame, { color, width: Math.max(2, w / 9) });
+  };
+  arc(1, frame.palette.line);
+  arc(Math.max(0, Math.min(1, left)), frame.palette.accent);
 }
 
 function drawParties(frame: Frame, { steps }: RequestStory): void {
   for (const place of steps.flatMap(({ sender, receiver }) => [sender, receiver])) {
     const found = place?.is === 'container' && partyTile(frame.scene, frame.view, place);
-    if (found) drawTile(frame, found.tile, found.box);
+    if (found) drawTile(frame, found.tile, found.box, tileStyle(found.tile, frame, sizeOf(found.box)));
   }
 }
 
@@ -86,25 +91,28 @@ function drawBrokenSessions(frame: Frame): void {
   for (const { name } of broken)
     if (!cutOff.has(name))
       drawLine(frame, sessionDrop(positions, view, positions.places.get(name)!), { ...edge, isDashed: true });
-  const badges: Box[] = [];
+  const badges = scene.tray ? [scene.tray.box] : [];
   for (const { name, session } of broken) {
     if (!session?.missed) continue;
     const { count, limit } = session.missed;
     const card = cardBox(scene, name, view);
     const text = t`${count} missed`;
-    const hearts = limit * HEART_PITCH + 8;
+    const beats = limit * BEAT_PITCH + 8;
     const box = claim(
       frame,
       badges,
-      { x: card.x + card.w / 2, y: card.y - 7 },
-      hearts + scene.measure(text, 12, 600) + 7,
+      { x: card.x + card.w / 2, y: card.y - 8 },
+      beats + scene.measure(text, SMALL_TYPE, 600) + 7,
       18,
     );
     if (!box) continue;
     drawBox(frame, box, 9, palette.stage, { ...edge, width: 1 });
-    for (let beat = 0; beat < limit; beat++)
-      drawHeart(frame, { x: box.x + 13 + beat * HEART_PITCH, y: box.y + 9 }, beat < count ? 'missed' : 'awaited');
-    drawText(frame, [text], { ...box, x: box.x + hearts }, { color: palette.danger, weight: 600 });
+    for (let beat = 0; beat < limit; beat++) {
+      const at = { x: box.x + 13 + beat * BEAT_PITCH, y: box.y + 9 };
+      if (beat < count) drawCross(frame, at, palette.danger);
+      else drawBox(frame, around(at, 9), 4.5, null, { color: palette.t3, width: 1 });
+    }
+    drawText(frame, [text], { ...box, x: box.x + beats }, { color: palette.danger, weight: 600 });
   }
 }
 
@@ -127,7 +135,7 @@ function drawFlights(frame: Frame, flights: readonly MessageMark[], now: Micros,
   for (const { flight, line } of routed) {
     if (flight.phase === 'trail') continue;
     ctx.globalAlpha = flight.isRoutine && flights.some(({ label }) => label) ? 0.3 : 1;
-    // Hearts that stand still would blink all over the map.
+    // Heartbeats that stand still would blink all over the map.
     if (!reducedMotion || flight.kind !== 'node-heartbeat')
       drawMessage(frame, flight, placed(flight, line, { now, isStill: reducedMotion }).at, labels);
   }
@@ -141,14 +149,14 @@ function drawMessage(frame: Frame, flight: MessageMark, at: Point & { leftwards:
   const isLost = phase === 'rests';
   const box =
     label && !isLost && labels.length < MOST.labels
-      ? claim(frame, labels, at, scene.measure(label, 12, 700) + 16, 22)
+      ? claim(frame, labels, at, scene.measure(label, SMALL_TYPE, 700) + 16, 22)
       : null;
   const mark = box ?? around(at, label ? 14 : 10);
   if (!box && labels.some((other) => overlaps(other, mark))) return;
   if (isLost) {
     drawBox(frame, around(at, 16), 8, palette.danger);
     drawCross(frame, at, palette.onInverse);
-  } else if (kind === 'node-heartbeat') drawHeart(frame, at, 'sent');
+  } else if (kind === 'node-heartbeat') drawBox(frame, around(at, 9), 4.5, palette.t3);
   else if (isOnSession(kind)) {
     const { fill, ink } =
       hueIndex === undefined ? { fill: palette.stage, ink: palette.t1 } : serviceIdentity(hueIndex, theme);

@@ -17,7 +17,7 @@ export function partyTile(scene: Scene, view: View, party: Party): { tile: MapTi
   const node = scene.nodes.find(({ name }) => name === party.machine);
   const index = node?.tiles.findIndex((tile) => isTileOf(tile, party)) ?? -1;
   if (!node || index < 0) return null;
-  return { tile: node.tiles[index]!, box: tileBox(planCard(node, cardBox(scene, node.name, view)), index) };
+  return { tile: node.tiles[index]!, box: tileBox(planCard(scene, node, view), index) };
 }
 
 /** A card stands for its ports, its load balancer and a container that is gone. Returns null for a deleted host. */

@@ -70,7 +70,7 @@ it.each(['node-down', 'big', 'many', 'huge'])('%s: tiles stay inside their card'
     const scene = mapScene(situations[name]!(), size);
     for (const node of scene.nodes.slice(0, 60)) {
       const box = cardBox(scene, node.name, whole);
-      expect(node.tiles.filter((_, index) => !within(tileBox(planCard(node, box), index), box))).toEqual([]);
+      expect(node.tiles.filter((_, index) => !within(tileBox(planCard(scene, node, whole), index), box))).toEqual([]);
     }
   }
 });
@@ -83,6 +83,15 @@ it('finds tasks, pending tasks and standalone containers where they are drawn', 
     const boxes = refs.map((ref) => boxOf(scene, view, ref)!);
     expect(boxes.map(({ x, y }) => objectAt(scene, view, { x: x + 1, y: y + 1 }, 8))).toEqual(refs);
   }
+});
+
+it('finds a counted task in its count, and selects their service there', () => {
+  const steady = steadySwarm({ managers: 3, workers: 10, services: [{ name: 'web', replicas: 40 }] });
+  const tasks = steady.tasks.map((task) => ({ ...task, state: 'pending' as const, machine: null, nodeId: null }));
+  const scene = mapScene({ ...steady, tasks });
+  const { box } = scene.tray!.tiles[0]!;
+  expect.soft(boxOf(scene, whole, `task:${tasks.at(-1)!.id}`)).toEqual(box);
+  expect.soft(objectAt(scene, whole, box, 0)).toBe(`service:${steady.services[0]!.id}`);
 });
 
 it('selects the node where tiles are too small to aim at, and names them once zoomed in', () => {

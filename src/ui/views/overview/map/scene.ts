@@ -25,6 +25,8 @@ export interface Scene extends SceneInput {
 }
 
 export const TRAY = { w: 380, h: 28 } as const;
+/** The view's own button lies over the band's corner. */
+const CORNER = 36;
 /** A followed request can pass below the lowest cards. */
 const PACKET_ROOM = 10;
 
@@ -51,7 +53,8 @@ export function layoutScene(input: SceneInput, before: Scene | null = null): Sce
   const { band } = positions;
   const w = Math.min(TRAY.w, band.w);
   // A narrow band has room only for its title.
-  const room = { x: band.x + band.w - w, y: band.w < 2 * w ? band.h : 0, w, h: TRAY.h };
+  const isBelow = band.w < 2 * w;
+  const room = { x: band.x + band.w - w - (isBelow ? 0 : CORNER), y: isBelow ? band.h : 0, w, h: TRAY.h };
   return { ...input, zones, islands, positions, arrangement, tray: placeTray(pending, room, measure) };
 }
 

@@ -1,6 +1,7 @@
 /** Nearly all of a large cluster's tasks simply run, and are drawn without words. Their tiles are worded only when somebody reads them. */
 import type { ContainerView, MachineView, ServiceView, TaskView } from '../../../../protocol/snapshot.ts';
-import { type Tile, taskTile } from '../model/tiles.ts';
+import { liveCondition, type TaskCondition } from '../../canvas/task-condition.ts';
+import { type Tile, taskTile } from '../../parts/tile.ts';
 
 export type MapTile = Tile | SteadyTile;
 
@@ -24,14 +25,7 @@ export interface SteadyTile extends Pick<Tile, 'ref' | 'look' | 'serviceId' | 'h
 
 export const wholeTile = (tile: MapTile): Tile => ('whole' in tile ? tile.whole() : tile);
 
-const IN_CONTACT = {
-  nodeIsDown: false,
-  nodeIsUnreachable: false,
-  isOutOfContact: false,
-  replacedOn: null,
-  ingress: undefined,
-  networksOf: (): string[] => [],
-};
+const UNWIRED = { nodeIsDown: false, ingress: undefined, networksOf: (): string[] => [] };
 
 export function steadyTile(
   task: TaskView,
@@ -48,6 +42,16 @@ export function steadyTile(
     hueIndex: service.hueIndex,
     outdated,
     container: task.containerId,
-    whole: () => (tile ??= taskTile(task, { ...IN_CONTACT, machine, service, serviceLabel, showsImage: outdated })),
+    whole() {
+      const condition = (): TaskCondition => liveCondition(machine.containers.find(({ taskId }) => taskId === task.id));
+      return (tile ??= taskTile(task, {
+        ...UNWIRED,
+        condition: condition(),
+        machine,
+        service,
+        serviceLabel,
+        showsImage: outdated,
+      }));
+    },
   };
 }

@@ -4,7 +4,8 @@ import type { MessageView } from '../../../../protocol/snapshot.ts';
 import { layoutOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
 import { messageOf } from '../../../../testing/fixtures/ui/snapshots.ts';
 import { standingLabels } from '../labels/standing-labels.ts';
-import { portPoint } from '../layout/ports.ts';
+import { footOf } from '../layout/arcs.ts';
+import { portPoint } from '../layout/routes.ts';
 import { markFrame } from './mark-frame.ts';
 
 const cluster = testCluster(3, 2, web(5));
@@ -41,8 +42,7 @@ function frameOf(all: MessageView[], later = 0, changes: Partial<RequestView>[] 
   return markFrame(setting, { snapshot, now: at, speed: 1, isStill });
 }
 
-const centreOf = (node) => layout.cards.get(node).box.x + layout.cards.get(node).box.w / 2;
-const midway = (centreOf('node1') + centreOf('node2')) / 2;
+const midway = (footOf(layout, layout.cards.get('node1')).x + footOf(layout, layout.cards.get('node2')).x) / 2;
 
 it('leads a request that found a queue full to its task, and marks nothing on the network', () => {
   const overloaded = { machine: 'node4', container: 'c-web.4' };
@@ -89,28 +89,24 @@ describe('requests in the Overview', () => {
 
   it('go from the clients through the dialled port to the task that answered', () => {
     const { sprites, trails } = ended({});
-    expect(sprites).toMatchObject([
-      { text: '200 OK from web.4' },
-      { at: { x: layout.cards.get('node4').tiles[0].box.x + 2 } },
-    ]);
-    expect(trails[0].line[0]).toEqual(layout.clients);
-    expect(trails[0].line).toContainEqual(portPoint(layout.cards.get('node2'), 80));
+    expect(sprites).toMatchObject([{ text: '200 OK from web.4' }]);
+    const { box } = layout.cards.get('node4').tiles[0];
+    expect(trails[0].line.at(-1)).toEqual({ x: box.x + box.w, y: box.y + box.h / 2 });
+    expect(trails[0].line[0]).toEqual(layout.clientWay[0]);
+    expect(trails[0].line).toContainEqual(portPoint(layout, layout.cards.get('node2'), 80));
   });
 
   it('fail in front of a node that they never entered', () => {
     const { sprites, trails } = ended({ entered: false, server: null, failure: 'timed out' });
-    const {
-      ports: [port],
-      row,
-    } = layout.cards.get('node2');
+    const [port] = layout.cards.get('node2').ports;
     expect(sprites).toMatchObject([{ text: '✕ timed out' }]);
-    expect(trails[0].line.at(-1)).toEqual({ x: port.x, y: row.clientLine });
+    expect(trails[0].line.at(-1)).toEqual({ x: port.x, y: layout.clientLine });
   });
 
   it('fail on the ingress line at the node to which they were forwarded', () => {
     const { trails } = ended({ server: null, lostTowards: 'node5', failure: 'timed out' });
-    const { box, row } = layout.cards.get('node5');
-    expect(trails[0].line.at(-1)).toEqual({ x: box.x + box.w / 2, y: row.lines.get('ingress') });
+    const { box } = layout.cards.get('node5');
+    expect(trails[0].line.at(-1)).toEqual({ x: Math.round(box.x + box.w / 2), y: layout.lanes.get('ingress') });
   });
 
   it('are sampled, with room kept for a failure and for a typed request, whose label comes first', () => {
@@ -192,14 +188,11 @@ describe('a message that a follower relays', () => {
   });
 });
 
-it("keeps an assignment's label away from the arrowhead of another", () => {
+it('gives only one of two assignments its callout', () => {
   const assignments = ['node5', 'node3'].map((to, index) =>
     messageOf('dispatcher.assignments', 'node2', to, now, now + 400, { newTasks: [cluster.tasks[index].id] }),
   );
-  for (let later = 0; later < 400; later += 20) {
-    const { sprites, trails } = frameOf(assignments, later);
-    expect(sprites[0].text).toBe('new web.1 → node5');
-    const [{ at }, { sessionLine }] = [sprites[0], layout.rows[0]];
-    expect(Math.abs(at.x - trails[1].line.at(-1).x) > 60 || at.y < sessionLine - 30).toBe(true);
-  }
+  const { sprites, trails } = frameOf(assignments, 200);
+  expect(sprites.map(({ text }) => text)).toEqual(['new web.1 → node5', '']);
+  expect(trails).toHaveLength(2);
 });

@@ -3,25 +3,18 @@
 import { t } from '@lingui/core/macro';
 import { serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
-import type { Box } from '../../../state/geometry.ts';
 import { lengthOf, type Measure, pointAlong, withArrowhead } from '../../canvas/geometry.ts';
 import { marksAt, nextChange } from '../../canvas/marks/mark.ts';
 import { isOnSession } from '../../canvas/marks/message-looks.ts';
 import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
 import { endingRequestMarks, type RequestMark, requestMarks } from '../../canvas/marks/request-marks.ts';
-import { type MarkFrame, type Moment, placed, type Sprite, type Trail } from '../../canvas/marks/sprite.ts';
+import { type MarkFrame, type Moment, placed, type Trail } from '../../canvas/marks/sprite.ts';
 import type { StandingLabels } from '../labels/label.ts';
 import { placeTravelling, shrunk, type TravellingLabel } from '../labels/travelling-labels.ts';
+import { arcOf } from '../layout/arcs.ts';
+import { breakOn } from '../layout/groups.ts';
 import type { Layout } from '../layout/layout.ts';
-import {
-  breakOn,
-  componentFoot,
-  type RequestRoute,
-  raftRoute,
-  requestRoute,
-  sessionRoute,
-  sharesItsWay,
-} from '../layout/routes.ts';
+import { requestRoute } from '../layout/routes.ts';
 import { COMPONENTS } from '../model/passage.ts';
 import { outcomeText, requestText } from './request-text.ts';
 
@@ -32,14 +25,16 @@ export interface Setting {
   theme: Theme;
   /** The user has selected a request. At the moment of its end, it is shown alone. */
   hasChosenRequest: boolean;
+  /** The caption has a subject, so the labels of steady traffic wait. */
+  hasSubject?: boolean;
 }
 
 interface Parts {
   sprite?: TravellingLabel;
   trail?: Trail | false;
-  extras?: Sprite[];
 }
 
+const MOST_WITH_LABELS = 5;
 /** With reduced motion, a request's label stands this far before the task's wire. */
 const STILL_LEAD = 48;
 
@@ -50,7 +45,12 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const messages = messageMarks(snapshot, speed, 'sessions');
   const isFocused = messages.some(({ label }) => label) || isInstant(snapshot);
   const chosen = hasChosenRequest ? endingRequestMarks(snapshot) : [];
-  const isCalmed = layout.model.isCalmed || isFocused || (snapshot.story?.phase.is ?? 'recap') !== 'recap';
+  // In a crowded picture, a label and its trail would run over the tasks.
+  const isCrowded =
+    layout.isSideways || [...layout.cards.values()].some(({ tiles }) => tiles.length > MOST_WITH_LABELS);
+  const isBusy =
+    setting.hasSubject || layout.model.islands.length > 0 || (isCrowded && !layout.model.drawings.includes('requests'));
+  const isCalmed = layout.model.isCalmed || isBusy || isFocused || (snapshot.story?.phase.is ?? 'recap') !== 'recap';
   const requests = chosen.length > 0 ? chosen : requestMarks(snapshot, speed, isCalmed);
   // A message that will arrive gets its label before one that is lost does.
   const isLost = ({ message }: MessageMark): number => Number(message.dropped !== undefined);
@@ -59,34 +59,28 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const shownMessages = marksAt(messages, now)
     .filter((mark) => !isInTheWay(mark))
     .sort((a, b) => isLost(a) - isLost(b));
-  // Of a message to several managers, one copy has the label.
-  const once = (mark: MessageMark): MessageMark => {
-    const first = shownMessages.find(({ from, label }) => from === mark.from && label === mark.label);
-    return mark.kind === 'vote' && first !== mark ? { ...mark, label: '' } : mark;
-  };
   const parts = [
-    ...shownMessages.map((mark) => faded(messageParts(once(mark), setting, moment), isFocused && mark.isRoutine)),
+    ...shownMessages.map((mark) => faded(messageParts(mark, setting, moment), isFocused && mark.isRoutine)),
     passageParts(setting, moment, shownMessages),
     ...withOneLabel(marksAt(requests, now), layout).map((mark) =>
       faded(requestParts(mark, layout, moment), isFocused && !mark.isLabelled),
     ),
   ];
   const all = parts.flatMap(({ sprite }) => sprite ?? []);
-  // Apart from the outcome of the user's own, a request has words only while nothing else has.
-  const speaking = all.find(({ text = '' }) => text.length > 1);
-  const isRepeated = (one: TravellingLabel): boolean => !one.way && one !== all.find(({ text }) => text === one.text);
-  const sprites = all.map((sprite) =>
-    (sprite.isOptional && sprite !== speaking) || isRepeated(sprite) ? shrunk(sprite) : sprite,
-  );
+  // There is one callout at a time. Only the outcome of the user's own request is written beside it.
+  const mayTalk = ({ isOptional, className }: TravellingLabel): boolean =>
+    !(isOptional && isBusy && className.includes('failed'));
+  const speaking = all.find((sprite) => (sprite.text?.length ?? 0) > 1 && mayTalk(sprite));
+  const waits = ({ text = '', way, isOptional }: TravellingLabel): boolean =>
+    text.length > 1 && (way !== undefined || isOptional === true || text === speaking?.text);
+  const sprites = all.map((sprite) => (sprite !== speaking && waits(sprite) ? shrunk(sprite) : sprite));
   const labelled = sprites.filter(({ text = '' }) => text.length > 1);
   // Two labels may run into each other at any time.
   const mayCollide = labelled.length > 1 && labelled.some(({ glide }) => glide);
-  const lanes = layout.rows.map(({ laneTop, top }): Box => ({ ...labels.bounds, y: laneTop, h: top - laneTop }));
+  // On its side, the arcs have no room for words, which then stand in the first line.
+  const lane = { ...labels.bounds, h: layout.isSideways ? layout.title.h : (layout.boxes[0]?.y ?? 0) };
   return {
-    sprites: [
-      ...placeTravelling(sprites, { labels, measure, size: layout.density.label, lanes }),
-      ...parts.flatMap(({ extras = [] }) => extras),
-    ],
+    sprites: [...placeTravelling(sprites, { labels, measure, lane })],
     trails: parts.flatMap(({ trail }) => trail || []),
     changesAt: mayCollide ? now : nextChange([...messages, ...requests], now),
   };
@@ -126,8 +120,8 @@ function coloursOf(hueIndex: number | undefined, theme: Theme): string {
 
 function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Moment): Parts {
   const { key, kind, phase, label, from, to, message } = mark;
-  const line = (isOnSession(kind) ? sessionRoute : raftRoute)(layout, from, to);
-  if (!line || (mark.isLost && sharesItsWay(layout, from, to))) return {};
+  const line = arcOf(layout, from, to);
+  if (!line) return {};
   const style = coloursOf(mark.hueIndex, theme);
   const about = { layer: 'managers', from, to, drawing: isOnSession(kind) ? kind : undefined };
   const trail = { key, line, style, className: 'overview-way', data: { ...about, way: kind } };
@@ -135,11 +129,12 @@ function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Mom
   const end = mark.isLost ? breakOn(layout, line) : mark.end;
   const place = placed({ ...mark, start: phase === 'rests' ? end : mark.start, end }, line, moment);
   const { leftwards } = place.at;
+  const direction = layout.isSideways ? (line[0]!.y < line.at(-1)!.y ? 'down' : 'up') : leftwards ? 'left' : 'right';
   const data = {
     flight: kind,
     ...about,
     secret: message.secrets && label ? '' : undefined,
-    arrow: moment.isStill ? (leftwards ? 'left' : 'right') : undefined,
+    arrow: moment.isStill ? direction : undefined,
   };
   const sprite = { key, className: 'overview-flight', data, style, ...place };
   if (phase === 'rests') return { sprite: shrunk({ ...sprite, text: '✕' }) };
@@ -151,19 +146,19 @@ function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Mom
   };
 }
 
-/** An arc shows its ends. The sessions share one line, and the way to another row is hard to follow, so these name theirs. */
+/** Sessions share a trunk, and on its side a label stands apart from its arc, so these name their ends. */
 function messageText(
   { kind, label, from, to, message }: MessageMark,
-  { cards, model: { leader } }: Layout,
+  { cards, isSideways, model: { leader } }: Layout,
   leftwards: boolean,
 ): string {
-  const [sender, receiver] = [cards.get(from)!, cards.get(to)!];
-  const [node, manager] = [sender.title, sender.node.session?.lostRelay];
+  const [node = from, receiver = to] = [from, to].map((name) => cards.get(name)!.node.shortName);
+  const manager = cards.get(from)!.node.session?.lostRelay;
   if (manager && message.kind === 'dispatcher.session') return t`${node} reconnects: it was linked via ${manager}`;
   const isToAll = kind === 'vote' && message.kind.endsWith('-request');
-  if (sender.row !== receiver.row) return `${sender.title}: ${label}${isToAll ? '' : ` → ${receiver.title}`}`;
-  if (isOnSession(kind) && to === leader) return `${sender.title}: ${label}`;
-  const end = isOnSession(kind) ? receiver.title : '';
+  if (isSideways) return `${node}: ${label}${isToAll ? '' : ` → ${receiver}`}`;
+  if (isOnSession(kind) && to === leader) return `${node}: ${label}`;
+  const end = isOnSession(kind) ? receiver : '';
   return (leftwards ? `${end} ← ${label}` : `${label} → ${end}`).trim();
 }
 
@@ -172,7 +167,8 @@ function passageParts({ layout, theme }: Setting, { snapshot }: Moment, marks: r
   const { passage, leader, loop } = layout.model;
   if (!passage || !leader || loop || passage.results.length >= COMPONENTS) return {};
   const { task, label, results, hueIndex } = passage;
-  const at = componentFoot(layout, results.length);
+  const box = layout.openLeader;
+  const at = box && { x: box.x + (box.w * (results.length + 0.5)) / COMPONENTS, y: box.y + box.h + 14 };
   const sent = [...marks.map(({ message }) => message), ...(snapshot.recentMessages ?? [])];
   if (!at || sent.some(({ newTasks }) => newTasks?.includes(task))) return {};
   const data = { flight: 'passage', layer: 'managers', from: leader, to: leader };
@@ -184,7 +180,7 @@ function passageParts({ layout, theme }: Setting, { snapshot }: Moment, marks: r
       data,
       style,
       text: label,
-      at: { x: at.x, y: at.y + 5 },
+      at,
     },
   };
 }
@@ -193,7 +189,7 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
   const { key, request, isLabelled, waitsFor } = mark;
   // A bare cross or a red way would blame the network, which has delivered this request.
   const hasFailed = mark.hasFailed && !request.overloaded;
-  const route = requestRoute(layout, request);
+  const route = requestRoute(layout, request, isLabelled);
   if (!route) return {};
   const { line, target } = route;
   const { isStill } = moment;
@@ -204,7 +200,7 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
   const place = isStill
     ? { at: pointAlong(line, hasFailed ? reach : Math.min(reach, route.labelledFor) - STILL_LEAD) }
     : placed({ ...mark, start: mark.start * end, end }, line, moment);
-  const task = target?.tile.label;
+  const task = target?.label;
   const outcome = waitsFor === undefined ? outcomeText(request, task) : t`waiting for ${waitsFor}`;
   const label = isLabelled
     ? (isThere && (!isStill || mark.hasFailed || waitsFor) && outcome) || requestText(request, task)
@@ -217,27 +213,12 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
   const sprite: TravellingLabel = {
     key,
     isOptional: !isThere || !isLabelled || (kind !== 'typed' && request.endedAt !== moment.now),
-    className: isThere && mark.hasFailed ? 'overview-flight failed' : 'overview-flight',
+    className: `overview-flight${isThere && mark.hasFailed ? ' failed' : kind === 'typed' ? '' : ' routine'}`,
     data: { flight, layer: 'network', from: entry ?? '', to: server?.container ?? '' },
     text: isThere && hasFailed ? `✕ ${port}${outcome}`.trim() : label,
     ...place,
   };
   if (!isLabelled) return { sprite: sprite.text === '✕' ? shrunk(sprite) : sprite };
   const className = `overview-trail${hasFailed ? ' failed' : ''}${kind === 'typed' ? ' typed' : ''}`;
-  return {
-    sprite,
-    trail: { key, line, className, data: ON_NETWORK },
-    extras: isThere && !waitsFor ? arrival(key, route) : [],
-  };
-}
-
-const ON_NETWORK = { layer: 'network' };
-
-/** The request's dot rests on the corner of the task that got it. */
-function arrival(key: string, { target }: RequestRoute): Sprite[] {
-  if (!target) return [];
-  const { x, y, h } = target.box;
-  return [
-    { key: `${key} hit`, className: 'overview-flight overview-hit', data: ON_NETWORK, at: { x: x + 2, y: y + h - 2 } },
-  ];
+  return { sprite, trail: { key, line, className, data: { layer: 'network' } } };
 }

@@ -5,8 +5,8 @@ import { NO_SERVICE } from '../../../look/identity.ts';
 import { HOLDING, type Reservation, reservationsOf } from '../../../state/reservations.ts';
 import { nodeWithId, serviceWithId } from '../../../state/rows.ts';
 import { taskLabel } from '../../canvas/marks/message-looks.ts';
+import { type Meter, meterOf } from '../../canvas/node-status.ts';
 import { isUnplaceable, isWantedDown } from '../../canvas/task-states.ts';
-import { type Meter, meterOf } from './node-status.ts';
 
 export interface Block {
   task: string;

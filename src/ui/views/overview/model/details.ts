@@ -5,8 +5,8 @@ import { memorySize } from '../../../../diagnosis/words/wording.ts';
 import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { nodeWithId } from '../../../state/rows.ts';
+import { type Detail, shortImage, type Tile } from '../../parts/tile.ts';
 import { imageText, withShortDigest } from './registry.ts';
-import { type Detail, shortImage, type Tile } from './tiles.ts';
 
 const linesIf = (asked: string | undefined, icon: Detail['icon'], texts: readonly string[] = []): Detail[] =>
   asked === undefined ? [] : [...new Set(texts)].map((text) => ({ icon, text }));

@@ -1,6 +1,6 @@
 /**
- * The Overview's model while a request is followed. It has no control plane, and it has every place of the whole story, so that
- * nothing comes or goes from one step to the next.
+ * The Overview's model while a request is followed. It has the same frame, and every place of the whole story, so that nothing
+ * comes or goes from one step to the next.
  */
 import { t } from '@lingui/core/macro';
 import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
@@ -9,11 +9,8 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
 import { machineNamed, serviceWithId } from '../../../state/rows.ts';
 import { shortener } from '../../canvas/task-names.ts';
-import { type NodeModel, type OverviewModel, overviewModel } from './model.ts';
-import { containerTile, type ServiceLook, type Tile } from './tiles.ts';
-
-/** Of a larger cluster, only an excerpt is shown. */
-const LARGEST = { nodes: 12, tasks: 200 } as const;
+import { containerTile, type ServiceLook, type Tile } from '../../parts/tile.ts';
+import { MOST_NODES, MOST_TASKS, type NodeModel, type OverviewModel, overviewModel } from './model.ts';
 
 /** A cluster of this size follows a request on its map. In a larger one, the map has no room for the nodes' names. */
 export const followsOnMap = ({ machines }: Snapshot): boolean => machines.length >= 20 && machines.length <= 100;
@@ -33,7 +30,7 @@ export function followedModel(
   const places = steps.flatMap(placesOf).filter((place) => 'machine' in place);
   const hosts = new Set(places.map(({ machine }) => machine));
   const machines = snapshot.machines.filter(({ name }) => hosts.has(name));
-  const isLarge = snapshot.machines.length > LARGEST.nodes || snapshot.tasks.length > LARGEST.tasks;
+  const isLarge = snapshot.machines.length > MOST_NODES || snapshot.tasks.length > MOST_TASKS;
   const shown = isLarge
     ? { machines, tasks: snapshot.tasks.filter(({ machine }) => hosts.has(machine ?? '')) }
     : snapshot;
@@ -51,7 +48,6 @@ export function followedModel(
         tiles.push(missingTile(place, snapshot, looks));
     return {
       ...node,
-      session: null,
       rank: null,
       // A container that has ended keeps the wires that the request takes.
       tiles: tiles.map((tile) => (tile.canBeKilled ? tile : { ...tile, networks: networksOf(stepsOf(tile)) })),
@@ -64,18 +60,13 @@ export function followedModel(
     ...model,
     nodes,
     pending: [],
-    raft: null,
-    leader: null,
-    isLeaderOpen: false,
-    registry: null,
-    zones: [],
     following: { passed, isExcerpt: false },
   };
   return isLarge ? excerptOf(whole) : whole;
 }
 
 /** Leaves out all that the request does not pass. */
-export function excerptOf(model: OverviewModel): OverviewModel {
+function excerptOf(model: OverviewModel): OverviewModel {
   const passed = model.following?.passed ?? [];
   const nodes = model.nodes
     .filter(({ name }) => passed.includes(name))
@@ -95,7 +86,8 @@ function missingTile(party: Party, snapshot: Snapshot, looks: ReadonlyMap<string
     ref: party.ref,
     label,
     name: party.name,
-    initial: label.slice(0, 1),
+    initial: '',
+    kind: 'other',
     serviceId: party.service,
     hueIndex: serviceWithId(snapshot, party.service)?.hueIndex ?? NO_SERVICE,
     look: 'ended',

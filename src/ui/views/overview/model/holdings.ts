@@ -2,15 +2,14 @@
 
 import { plural, t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../../protocol/events.ts';
-import type { MachineView, ServiceView, Snapshot, VolumeContents, VolumeView } from '../../../../protocol/snapshot.ts';
+import type { MachineView, Snapshot, VolumeContents, VolumeView } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
 import { heldText } from '../../../state/held-data.ts';
-import { nodeWithId, serviceWithId } from '../../../state/rows.ts';
-import type { Tile } from './tiles.ts';
+import { nodeWithId } from '../../../state/rows.ts';
 
 export interface HeldVolume {
   name: string;
-  /** `some`: only a program's own files, or what was written since the older data stayed behind. */
+  /** `some`: only a program's own files, or less than the data that stayed behind. */
   fill: 'none' | 'some' | 'full';
   isShared: boolean;
   /** Wordings of its state, longest first. */
@@ -34,11 +33,20 @@ export interface Holdings {
   certificate: 'old' | 'new' | 'manager' | 'worker' | null;
 }
 
-/** Such a certificate needs a heading, or it would read as the node's role. */
-export const namesRole = (state: Holdings['certificate']): boolean => state === 'manager' || state === 'worker';
+/** Returns the wordings of a certificate, each as its lines. One that names a role needs a heading, or it would read as the node's. */
+export function certificateTexts(state: NonNullable<Holdings['certificate']>): string[][] {
+  const text = { old: t`Old CA`, new: t`New CA`, manager: t`Manager`, worker: t`Worker` }[state];
+  return state === 'old' || state === 'new' ? [[text]] : [[t`Certificate: ${text}`], [`${t`Certificate`}:`, text]];
+}
 
-/** Of more volumes than this, only the icons are shown. */
-export const VOLUMES_NAMED = 2;
+/** Returns the wordings of a node's secrets or configs, longest first. The last counts them. */
+export function filesTexts({ kind, names }: HeldFiles): string[] {
+  const count =
+    kind === 'secret'
+      ? plural(names.length, { one: '# secret', other: '# secrets' })
+      : plural(names.length, { one: '# config', other: '# configs' });
+  return names.length === 1 ? [names[0]!, count] : [count];
+}
 
 /** `recent` are the events of the last few seconds. */
 export function holdingsOf(
@@ -55,37 +63,6 @@ export function holdingsOf(
   };
 }
 
-/** Volumes stand just above the tiles, so the tasks that mount them come first. */
-export function underTheirVolumes<Item extends Pick<Tile, 'serviceId'> & Partial<Pick<Tile, 'container'>>>(
-  tiles: Item[],
-  { volumes = [] }: MachineView,
-  snapshot: Snapshot,
-): Item[] {
-  const named = volumes.filter(({ anonymous }) => !anonymous);
-  if (named.length === 0) return tiles;
-  const volumeOf = ({ container, serviceId }: Item): number =>
-    named.findLastIndex(
-      ({ name, containers }) =>
-        containers.includes(container ?? '') ||
-        serviceWithId(snapshot, serviceId)?.mounts?.some(({ source }) => source === name),
-    );
-  return tiles.toSorted((a, b) => volumeOf(b) - volumeOf(a));
-}
-
-/** Adds the volumes and secrets that tasks of these services would bring to the node. */
-export function withHoldingsOf(services: readonly ServiceView[], holdings: Holdings): Holdings {
-  const [volumes, files] = [[...holdings.volumes], [...holdings.files]];
-  for (const { mounts = [], secrets, hueIndex } of services) {
-    // A template gives each task's volume another name.
-    for (const { type, source: name } of mounts)
-      if (type === 'volume' && name && !name.includes('{{') && !volumes.some((one) => one.name === name))
-        volumes.push({ name, fill: 'none', isShared: false, states: [t`empty`], isParted: true, hueIndex });
-    if (secrets && !files.some(({ kind }) => kind === 'secret'))
-      files.push({ kind: 'secret', names: secrets, isGone: false });
-  }
-  return { ...holdings, volumes, files };
-}
-
 function heldVolume(volume: VolumeView, host: string, { findings = [], services, machines }: Snapshot): HeldVolume {
   const { name, contents, shared } = volume;
   const partings = findings.flatMap((one) =>
@@ -98,12 +75,15 @@ function heldVolume(volume: VolumeView, host: string, { findings = [], services,
   const hasRows = (one: VolumeView): boolean => one.name === name && one.contents?.unit === 'row';
   // Bare tables count as data only while no other node has rows in them.
   const lacksRows = contents?.unit === 'table' && machines.some(({ volumes }) => volumes?.some(hasRows));
+  const isSmaller = machines.some(({ volumes }) =>
+    volumes?.some((one) => one.name === name && (one.contents?.count ?? 0) > (contents?.count ?? 0)),
+  );
   const amount = isEmpty ? t`empty` : contentsText(lacksRows ? { unit: 'row', count: 0 } : contents);
   const remark = shared ? t`shared` : isLeft ? t`left behind` : isNew ? t`new` : '';
   const owner = services.find(({ mounts }) => mounts?.some(({ source }) => source === name));
   return {
     name,
-    fill: isEmpty || lacksRows ? 'none' : hasData(volume) && !isNew ? 'full' : 'some',
+    fill: isEmpty || lacksRows ? 'none' : hasData(volume) && !(isNew && isSmaller) ? 'full' : 'some',
     isShared: shared === true,
     states: remark
       ? [`${remark}, ${amount}`, isEmpty || lacksRows || (hasRows(volume) && !shared) ? amount : remark, amount]

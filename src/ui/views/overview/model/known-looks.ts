@@ -1,7 +1,7 @@
 /** Remembers the services' looks across changes of view, for containers that outlive the last manager. */
 import { useCluster } from '../../../state/cluster-store.ts';
+import type { ServiceLook } from '../../parts/tile.ts';
 import { serviceLooks } from './model.ts';
-import type { ServiceLook } from './tiles.ts';
 
 export const knownLooks = new Map<string, ServiceLook>();
 

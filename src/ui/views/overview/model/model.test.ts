@@ -46,6 +46,15 @@ describe('the model of the Overview', () => {
     expect(tiles).toHaveLength(nodeOf(steady, 'node1').tiles.length);
   });
 
+  it('shows each slot once on a node that is off, and no task that never got there and was given up', () => {
+    const off = withMachine(steady, 'node4', { power: false });
+    const { slot } = steady.tasks.find(({ machine }) => machine === 'node4');
+    const again = taskOf('web', 0, slot, 'node4', 'ready', steady.now, { createdAt: steady.now });
+    const never = taskOf('web', 0, 9, 'node4', 'assigned', steady.now, { desiredState: 'shutdown', containerId: null });
+    const { tiles } = nodeOf({ ...off, tasks: [...off.tasks, again, never] }, 'node4');
+    expect(tiles.map(({ label }) => label)).toEqual([`web.${slot}`]);
+  });
+
   it('drops an old failure in a slot that was scaled away, but not one that was never restarted', () => {
     const failed = taskOf('web', 0, 9, 'node1', 'failed', steady.now, { desiredState: 'shutdown', successor: null });
     const later = { ...steady, now: steady.now + 60e6, tasks: [...steady.tasks, failed] };
@@ -64,6 +73,47 @@ describe('the model of the Overview', () => {
     expect(nodeOf(alone, 'node4').holdings.volumes).toMatchObject([{ fill: 'full', states: ['1 table'] }]);
     const beside = withMachine(alone, 'node5', holding('row'));
     expect(nodeOf(beside, 'node4').holdings.volumes).toMatchObject([{ fill: 'none', states: ['0 rows'] }]);
+  });
+
+  it("sums a node up in one line, and shows the leader's belief only while it is wrong", () => {
+    const summary = (snapshot: Snapshot) => {
+      const { line, belief } = nodeOf(snapshot, 'node4');
+      return [line.wordings[0], belief?.wordings[0]];
+    };
+    const off = withMachine(steady, 'node4', { power: false });
+    const cut = withMachine(steady, 'node4', { cable: false, troubles: { diskFull: true } });
+    expect(summary(withNode(steady, 'node4', { state: 'unknown', silence }))).toEqual([
+      'Worker · Unknown: reconnecting',
+      undefined,
+    ]);
+    expect(summary(withNode(steady, 'node4', { silence })), 'a node that has only lost its relay').toEqual([
+      'Worker',
+      undefined,
+    ]);
+    expect(summary(steady)).toEqual(['Worker', undefined]);
+    expect(summary(withNode(off, 'node4', { silence }))).toEqual(['Powered off', 'Leader sees: Ready']);
+    expect(summary(withNode(off, 'node4', { state: 'down' }))).toEqual(['Powered off · Marked Down', undefined]);
+    expect(summary(withNode(cut, 'node4', { state: 'down' }))).toEqual([
+      'Worker · Disconnected +1',
+      'Leader sees: Down',
+    ]);
+  });
+
+  it('puts a node on a network only while it has a container there', () => {
+    const cluster = testCluster(3, 2, [...web(1), { name: 'db', replicas: 1, networks: ['backend'] }]);
+    const { nodes } = modelOf(withMachine(cluster, 'node5', { power: false }));
+    const hasDb = ({ tiles }) => tiles.some(({ name }) => name === 'db.1');
+    expect(nodes.map(({ networks }) => networks)).toEqual(
+      nodes.map((node) => (!node.power ? [] : hasDb(node) ? ['backend', 'ingress'] : ['ingress'])),
+    );
+  });
+
+  it('keeps the port of a running node that has lost it, as one that is lacking', () => {
+    const { nodes } = modelOf(withMachine(withMachine(steady, 'node4', { power: false }), 'node5', { cable: false }));
+    expect(nodes.slice(3)).toMatchObject([
+      { ports: [80], lackingPorts: [] },
+      { ports: [], lackingPorts: [80] },
+    ]);
   });
 
   it('stays equal from one heartbeat to the next', () => {
@@ -89,7 +139,7 @@ describe('the model of the Overview', () => {
   it('shows that the containers of a disconnected node still run', () => {
     const cut = withNode(withMachine(steady, 'node4', { cable: false }), 'node4', { state: 'down' });
     expect(words(cut, 'node4')).toEqual(['Worker', 'Marked Down', 'Disconnected']);
-    expect(nodeOf(cut, 'node4').tiles[0]).toMatchObject({ look: 'ailing', canBeKilled: true });
+    expect(nodeOf(cut, 'node4').tiles[0]).toMatchObject({ look: 'stranded', canBeKilled: true });
   });
 
   it("counts a candidate's votes against the quorum, and spells out an overdue timer", () => {

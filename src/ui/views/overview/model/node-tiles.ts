@@ -1,14 +1,19 @@
 /** Selects the tasks and containers that get a tile, node by node. */
 import { t } from '@lingui/core/macro';
 import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
-import { isOutOfContact, isUnreachable } from '../../../../diagnosis/facts/actual-state.ts';
+import { stopCause } from '../../../../diagnosis/facts/actual-state.ts';
 import type { Micros } from '../../../../protocol/events.ts';
-import type { ContainerView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { hasSlot } from '../../../../protocol/task-slot.ts';
 import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../../state/rows.ts';
 import { loadOf } from '../../../state/task-loads.ts';
-import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../../canvas/task-states.ts';
+import { taskCondition } from '../../canvas/task-condition.ts';
+import { GHOST_MICROS, hasEnded, isVisible, isWantedDown } from '../../canvas/task-states.ts';
+import { containerTile, type ServiceLook, type Tile, taskTile } from '../../parts/tile.ts';
 import { tileDetails } from './details.ts';
-import { containerTile, isUndelivered, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
+
+/** A replacement says for this long that it is new. */
+const NEW_FOR: Micros = 20_000_000;
 
 /** The rows that pass the filter. */
 export type Shown = Pick<Snapshot, 'machines' | 'tasks'>;
@@ -34,9 +39,9 @@ export function tilesByMachine(
 
   const isKept = ({ successor, containerId }: TaskView): boolean =>
     asked.replaced !== undefined && successor !== null && containerId !== null;
-  const tasks = currentTasks(shown.tasks, snapshot.now, isKept).filter(
-    (task) => isKept(task) || !isScaledAway(task, snapshot),
-  );
+  const current = currentTasks(shown.tasks, snapshot.now, isKept);
+  const untold = untoldLosses(current, snapshot);
+  const tasks = current.filter((task) => isKept(task) || !(isScaledAway(task, snapshot) || untold.has(task)));
   const updating = new Set(
     tasks
       .filter(
@@ -47,27 +52,24 @@ export function tilesByMachine(
       .map(({ serviceId }) => serviceId),
   );
   const updated = justUpdated(snapshot);
+  const isNew = ({ state, since }: TaskView): boolean =>
+    asked.replaced !== undefined || state !== 'running' || snapshot.now < since + NEW_FOR;
   const successors = new Set(tasks.map(({ successor }) => successor));
   for (const task of tasks) {
     const machine = machineNamed(snapshot, task.machine);
     // A task on a node that was deleted is neither on a card nor waiting for one.
     if (!machine && (task.nodeId !== null || isWantedDown(task))) continue;
-    const replacedOn = replacementHost(snapshot, task);
-    const node = nodeWithId(snapshot, task.nodeId);
     const tile = taskTile(task, {
+      condition: taskCondition(task, snapshot),
       service: serviceWithId(snapshot, task.serviceId),
       serviceLabel: looks.get(task.serviceName)?.label ?? task.serviceName,
       machine,
-      nodeIsDown: node?.state === 'down',
-      nodeIsUnreachable: isUnreachable(machine, node),
-      isOutOfContact: machine !== undefined && isOutOfContact(machine, snapshot),
-      replacedOn: replacedOn === task.machine ? null : replacedOn,
-      awaitsSuccessor: taskWithId(snapshot, task.successor)?.state !== 'running',
+      nodeIsDown: nodeWithId(snapshot, task.nodeId)?.state === 'down',
       showsImage: updating.has(task.serviceId) || task.serviceName === updated,
       ingress: snapshot.networks?.find(({ ingress }) => ingress)?.id,
       networksOf,
     });
-    if (task.successor || (successors.has(task.id) && !isWantedDown(task)))
+    if (task.successor || (successors.has(task.id) && !isWantedDown(task) && isNew(task)))
       tile.generation = task.successor ? 'old' : 'new';
     if (!machine || !isUndelivered(task, machine)) add(task.machine, tile, task);
     // The task waits at the leader, until the mark of its assignment takes over.
@@ -83,11 +85,22 @@ export function tilesByMachine(
       const isStray = Boolean(taskWithId(snapshot, container.taskId)?.machine);
       const tile = containerTile(container, machine, networksOf, (name) => (isStray ? undefined : looks.get(name)));
       const note = t`Its task has ended. It was started again, and the swarm does not manage it.`;
-      add(machine.name, isStray ? { ...tile, states: [t`Unmanaged`], facts: [...tile.facts, note] } : tile);
+      add(
+        machine.name,
+        isStray ? { ...tile, states: [t`Unmanaged`], isPlain: false, facts: [...tile.facts, note] } : tile,
+      );
     }
   }
   return tiles;
 }
+
+/** Returns true while a task's assignment has yet to reach its running host. Of a watched host, only the managers' record is known. */
+function isUndelivered(task: TaskView, machine: MachineView): boolean {
+  if (machine.known === 'node' || task.state !== 'assigned' || stopCause(task, machine)) return false;
+  return !machine.desiredStates?.[task.id] && !machine.containers.some(({ taskId }) => taskId === task.id);
+}
+
+const slotOf = (task: TaskView): string => `${task.serviceId}.${hasSlot(task) ? task.slot : task.nodeId}`;
 
 const isTravelling = ({ id }: TaskView, { messages }: Snapshot): boolean =>
   messages.some(({ newTasks, dropped }) => !dropped && newTasks?.includes(id));
@@ -114,6 +127,17 @@ function currentTasks(tasks: readonly TaskView[], now: Micros, isKept: (task: Ta
     .sort((a, b) => a.createdAt - b.createdAt || a.slot - b.slot);
   const lastEnded = new Map(visible.filter(({ state }) => hasEnded(state)).map((task) => [slotOf(task), task]));
   return visible.filter((task) => !hasEnded(task.state) || lastEnded.get(slotOf(task)) === task);
+}
+
+/** On a node that is off, these would seem to be further replicas: an earlier task of the same slot, and one given up before it arrived. */
+function untoldLosses(tasks: readonly TaskView[], snapshot: Snapshot): Set<TaskView> {
+  const lost = tasks.filter(({ machine }) => machineNamed(snapshot, machine)?.power === false);
+  const placeOf = (task: TaskView): string => `${task.machine} ${slotOf(task)}`;
+  const isGivenUp = (task: TaskView): boolean =>
+    isWantedDown(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down';
+  const arrived = lost.filter((task) => task.state !== 'assigned' || task.containerId !== null || !isGivenUp(task));
+  const told = new Set(new Map(arrived.map((task) => [placeOf(task), task])).values());
+  return new Set(lost.filter((task) => !told.has(task)));
 }
 
 /** Scaling down leaves a slot's earlier failures in the task history. They stay on a card only while the service is short of a task. */

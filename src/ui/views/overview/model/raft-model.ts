@@ -4,7 +4,7 @@ import { hasNoRunningManager, workingQuorum } from '../../../../diagnosis/facts/
 import { raftBlockOf } from '../../../../protocol/reachability.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { machineNamed } from '../../../state/rows.ts';
-import { isAlive } from './node-status.ts';
+import { isAlive } from '../../canvas/node-status.ts';
 
 /** Two managers that exchange Raft messages, or would if they could. */
 export interface RaftLink {
@@ -45,11 +45,13 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
   const isWatched = machines.some(({ known }) => known === 'node');
   const counts = t`Raft: ${up} of ${total} managers, quorum ${needed}`;
   let titles = isWatched ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
-  if (!hasQuorum) titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`];
-  else if (!hasLeader && staleLeader) titles = [t`Raft: no working leader, ${up} of ${total} managers`];
-  else if (!hasLeader) titles = [t`Raft: no leader, ${up} of ${total} managers, quorum ${needed}`];
+  if (!hasQuorum) titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`, t`Raft: quorum lost`];
+  else if (!hasLeader && staleLeader)
+    titles = [t`Raft: no working leader, ${up} of ${total} managers`, t`Raft: no working leader`];
+  else if (!hasLeader) titles = [t`Raft: no leader, ${up} of ${total} managers, quorum ${needed}`, t`Raft: no leader`];
   else if (total === 1)
     titles = [...(isWatched ? [] : [t`Raft: 1 of 1 manager, term ${term}`]), t`Raft: 1 of 1 manager`];
+  else titles.push(t`Raft: ${up} of ${total} managers`);
   return { titles, hasQuorum, links: raftLinks(snapshot), isLone: total === 1 && hasQuorum && hasLeader };
 }
 

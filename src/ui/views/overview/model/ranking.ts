@@ -12,7 +12,7 @@ import { splitRef, taskWithId } from '../../../state/rows.ts';
 import { taskLabel } from '../../canvas/marks/message-looks.ts';
 import type { NodeCondition } from '../../canvas/node-condition.ts';
 import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';
-import type { ServiceLook } from './tiles.ts';
+import type { ServiceLook } from '../../parts/tile.ts';
 
 export interface Rank {
   verdict: 'chosen' | 'eligible' | 'rejected';
@@ -25,11 +25,11 @@ export interface Rank {
   /** The number of tasks that the node was given. */
   given: number;
   hueIndex?: number | undefined;
-  /** The one task that the node gets, or the one for which no node is suitable. */
+  /** The one task that the node gets. */
   task?: string;
-  /** This decision has its turn now. */
-  isTurn?: boolean;
 }
+
+const MOST_CHOSEN = 2;
 
 const isComing = (task: TaskView): boolean => task.state !== 'running' && !hasEnded(task.state) && !isWantedDown(task);
 
@@ -61,8 +61,10 @@ export function ranksOf(
   // Once the others run, the picture is about the task that found no node.
   const isSettled = !isKept && !turn && together.every(({ task }) => task.nodeId === null || !isComing(task));
   const batch = isSettled && latest.event.kind === 'scheduler.unfit' ? [latest] : together;
-  const subject = { hueIndex: looks.get(serviceName)?.hueIndex, isTurn: turn !== undefined };
+  const subject = { hueIndex: looks.get(serviceName)?.hueIndex };
   const placements = batch.flatMap(({ event }) => (event.kind === 'scheduler.decision' ? [event.data] : []));
+  // The verdicts on many tasks at once would only repeat what their tiles show.
+  if (!isKept && new Set(placements.map(({ node }) => node)).size > MOST_CHOSEN) return ranks;
   const isTieLost = ([, ...figures]: RankedNode, ranking: readonly RankedNode[]): boolean =>
     ranking.some(([host, ...own]) => own.join() === figures.join() && !placements.some(({ node }) => node === host));
   for (const placement of placements)
@@ -113,11 +115,9 @@ export function ranksOf(
         }),
       });
     }
-  const unfit = latest.task.nodeId === null &&
-    latest.event.kind === 'scheduler.unfit' && { task: taskLabel(latest.task, snapshot) };
   // A host that has joined again is also rejected under its former entry.
   for (const rejected of batch.flatMap(({ event }) => event.data.refused ?? []))
-    if (!ranks.has(rejected[0])) ranks.set(rejected[0], { ...rejection(rejected), ...unfit });
+    if (!ranks.has(rejected[0])) ranks.set(rejected[0], rejection(rejected));
   return ranks;
 }
 

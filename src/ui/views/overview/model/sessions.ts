@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../../../protocol/events.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { machineNamed, nodeOfMachine } from '../../../state/rows.ts';
 import { missedHeartbeats } from '../../canvas/node-problems.ts';
-import { isAlive, type NodeStatus } from './node-status.ts';
+import { isAlive, type NodeStatus } from '../../canvas/node-status.ts';
 
 export interface Session {
   /** `seeking`: the node has yet to register with a leader. */

@@ -9,10 +9,8 @@ import { throttled } from '../../../state/throttle.ts';
 import { withPreview } from '../../canvas/with-preview.ts';
 import { followedModel, followsOnMap } from './followed-model.ts';
 import { knownLooks } from './known-looks.ts';
-import { type OverviewModel, overviewModel, serviceLooks } from './model.ts';
+import { MOST_NODES, MOST_TASKS, type OverviewModel, overviewModel, serviceLooks } from './model.ts';
 
-/** No window has room for cards beyond this size, so no model is built. */
-const LARGEST = { nodes: 48, tasks: 900 } as const;
 /** With more tasks than this, the model is built a few times a second instead of for every snapshot. */
 const BUSY = { tasks: 120, intervalMs: 250 } as const;
 
@@ -23,12 +21,8 @@ export function useOverviewModel(): ModelState {
   const [model, setModel] = useState(currentModel);
   useEffect(() => {
     let shown = '';
-    let resting: ModelState = null;
     const update = (): void => {
-      const current = currentModel();
-      // A link can open with its request followed already.
-      resting = useCluster.getState().snapshot?.followed ? (resting ?? restingModel()) : current;
-      const next = withResting(current, resting);
+      const next = currentModel();
       const text = JSON.stringify(next);
       if (text !== shown) setModel(next);
       shown = text;
@@ -54,11 +48,6 @@ export function useOverviewModel(): ModelState {
   return model;
 }
 
-function withResting(model: ModelState, resting: ModelState): ModelState {
-  if (model === 'too large' || !model?.following || resting === 'too large' || !resting) return model;
-  return { ...model, following: { ...model.following, resting } };
-}
-
 function currentModel(): ModelState {
   const { snapshot } = useCluster.getState();
   if (!snapshot?.followed) return restingModel();
@@ -72,7 +61,7 @@ function restingModel(): ModelState {
   if (!snapshot) return null;
   const whole = withPreview(snapshot, usePreview.getState().preview);
   const shown = filterSnapshot(whole, useFilter.getState().text);
-  if (shown.machines.length > LARGEST.nodes || shown.tasks.length > LARGEST.tasks) return 'too large';
+  if (shown.machines.length > MOST_NODES || shown.tasks.length > MOST_TASKS) return 'too large';
   const looks = new Map([...knownLooks, ...serviceLooks(whole)]);
   return overviewModel(whole, shown, looks, events.list, useDrawings.getState());
 }

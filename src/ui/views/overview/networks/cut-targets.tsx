@@ -8,9 +8,9 @@ import { AnchoredMenu, type MenuItem } from '../../../components/menu.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import type { Point } from '../../../state/geometry.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
+import { boxStyle } from '../../canvas/geometry.ts';
 import { restoreLinks } from '../../canvas/tools/cut-strip.tsx';
 import { namesText, partitionsAfter } from '../../canvas/tools/partitions.ts';
-import { boxStyle } from '../labels/label.ts';
 import { cablesOf, type Gap, gapsOf } from '../layout/cut-places.ts';
 import type { Layout } from '../layout/layout.ts';
 
@@ -29,7 +29,7 @@ export const CutTargets = memo(function CutTargets({ layout }: { layout: Layout 
       {[...layout.cards].flatMap(([node, card]) =>
         cablesOf(layout, card).map(({ layer, box }) => (
           <div
-            key={`${node} ${layer} ${box.x}`}
+            key={`${node} ${layer} ${box.x} ${box.y}`}
             data-cable={node}
             data-layer={layer}
             data-hint={t`The network cable of ${node}. Click to disconnect or reconnect it.`}

@@ -12,10 +12,12 @@ import { addressText, BackendStrip } from '../../canvas/backends/backend-strip.t
 import { stripHeight } from '../../canvas/backends/strip-size.ts';
 import { type ListId, subjectOf } from '../../canvas/backends/subject.ts';
 import type { Layout } from '../layout/layout.ts';
-import { VIP_WIDTH, vipX } from '../layout/ports.ts';
+import { level, onFarEdge } from '../layout/routes.ts';
 import { closeList, useListPort } from './open-backends.ts';
 
 const MOST_NODES = 48;
+/** A list on another network than ingress hangs from this tag on its lane. */
+const VIP_WIDTH = 32;
 const SMALL = {
   variant: 'quiet',
   size: 'small',
@@ -38,11 +40,11 @@ export default function NodeBackends({ list, layout, left, width, inset }: Props
   const height = stripHeight(width) + 1;
   const isPort = layout?.model.networks.find(({ id }) => id === list.network)?.position === 'ingress';
   const port = useListPort(list, card);
-  const x = !card ? left : (port?.x ?? vipX(card));
-  const y = (isPort ? card?.row.bottom : card?.row.lines.get(list.network)) ?? 0;
-  // From an upper row, the line passes the lower ones on their right.
-  const isLowest = !layout || card?.row === layout.rows.at(-1);
-  const stem = isLowest ? x : Math.min(layout.right + 7, left + width - 4);
+  const lane = layout?.lanes.get(list.network);
+  const { x, y } =
+    port ?? (layout && card && lane ? level(layout, onFarEdge(layout, card, 0.82), lane) : { x: left, y: 0 });
+  // On its side, the line passes the other nodes' ports on their right.
+  const stem = layout?.isSideways ? Math.min(layout.clientLine, left + width - 4) : x;
   const close = (): void => {
     document
       .querySelector<HTMLElement>(isPort ? '[data-ports][aria-expanded="true"]' : '[data-vips]')
@@ -60,16 +62,16 @@ export default function NodeBackends({ list, layout, left, width, inset }: Props
           className="overview-lines"
         >
           <path
-            d={`M${x} ${y + 8}V${isLowest ? y + 8 : card.row.clientLine + 6}H${stem}V${layout.height - height + 2}`}
+            d={`M${x} ${y}H${stem}V${layout.height - height + 2}`}
             fill="none"
             stroke="var(--t1)"
-            strokeWidth={4}
+            strokeWidth={3}
             strokeLinejoin="round"
           />
           {!isPort && (
             <g transform={`translate(${x} ${y})`}>
               <rect x={-VIP_WIDTH / 2} y={-8} width={VIP_WIDTH} height={17} rx={6} fill="var(--inverse)" />
-              <text y={5} textAnchor="middle" className="fill-on-inverse text-caption font-bold">
+              <text y={5} textAnchor="middle" className="fill-on-inverse text-small font-bold">
                 VIP
               </text>
             </g>

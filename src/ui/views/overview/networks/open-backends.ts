@@ -1,4 +1,4 @@
-/** Decides which list of backends the Overview shows, and makes room for it under the nodes. */
+/** Decides which list of backends the Overview shows. */
 
 import { createContext } from 'react';
 import { create } from 'zustand';
@@ -11,13 +11,11 @@ import { closeDrawing, openDrawing, useDrawings } from '../../../state/drawings.
 import { useGuide } from '../../../state/guide.ts';
 import { callsOf } from '../../canvas/backends/calls.ts';
 import { findList, type ListId, subjectOf } from '../../canvas/backends/subject.ts';
-import type { Card, Layout } from '../layout/layout.ts';
+import type { Card } from '../layout/layout.ts';
 import { type PlacedPort, portOf } from '../layout/ports.ts';
 
-/** Two typed requests that one load balancer spreads within this time open its list unasked. No timer closes it, since that could move the cards. */
+/** Two typed requests that one load balancer spreads within this time open its list unasked. No timer closes it, since that would resize the cards. */
 const REPEATED_WITHIN: Micros = 60_000_000;
-/** The least distances above and below the network lines, and from a card's lower edge to the client line and to the list. */
-const LEAST = { aboveLines: 9, belowLines: 12, toClients: 15, toList: 20 } as const;
 
 /** The list that is on screen. */
 export const ShownList = createContext<ListId | null>(null);
@@ -61,7 +59,7 @@ export function useListPort(list: ListId | null, card: Card | undefined): Placed
     const published = [...services, ...network.balancers].flatMap(({ name, ports }) =>
       name === list.name ? ports : [],
     );
-    return published.map((port) => portOf(card, port.published)).find((box) => box?.mode === 'ingress');
+    return published.map((port) => portOf(card.ports, port.published)).find((box) => box?.mode === 'ingress');
   });
 }
 
@@ -82,42 +80,3 @@ export function closeList(): void {
   closeDrawing('backends');
   closeDrawing('gossip');
 }
-
-/** Frees the lowest `height` pixels by shortening the last row's wires, which moves no tile and no Kill button. Null if they are too short. */
-export function withRoomBelow(layout: Layout, height: number): Layout | null {
-  const last = layout.rows.at(-1);
-  if (!last || layout.model.zones.length > 0 || layout.model.registry) return null;
-  const top = layout.height - height;
-  const lift = Math.max(0, last.bottom + LEAST.toList - top);
-  const lowest = [...layout.cards.values()].filter(({ row }) => row === last);
-  const filled = Math.max(...lowest.map(({ filledTo }) => filledTo));
-  const linesLift = Math.max(0, Math.min(lift, Math.min(...last.lines.values()) - filled - LEAST.aboveLines));
-  if (lift > linesLift && last.bottom - lift < Math.max(...last.lines.values()) - linesLift + LEAST.belowLines)
-    return null;
-  const row = {
-    ...last,
-    bottom: last.bottom - lift,
-    lines: new Map([...last.lines].map(([id, y]) => [id, y - linesLift])),
-    clientLine: Math.min(last.clientLine, top - LEAST.toList + LEAST.toClients),
-  };
-  const lifted = lowest.map((card): [string, Card] => [
-    card.node.name,
-    {
-      ...card,
-      row,
-      box: { ...card.box, h: card.box.h - lift },
-      ports: card.ports.map((port) => ({ ...port, y: row.bottom })),
-    },
-  ]);
-  // A full-size Clients box is tall enough for the line to stay straight.
-  const isStraight = layout.clients.y === last.clientLine && !layout.density.isPinned;
-  const clients = isStraight ? { ...layout.clients, y: row.clientLine } : layout.clients;
-  return { ...layout, clients, rows: layout.rows.with(-1, row), cards: new Map([...layout.cards, ...lifted]) };
-}
-
-/** Extends a layout by `height` empty pixels. A client line from below passes beside them. */
-export const extended = (layout: Layout, height: number): Layout => ({
-  ...layout,
-  height: layout.height + height,
-  clients: { ...layout.clients, y: layout.clients.y + height },
-});

@@ -1,51 +1,35 @@
 /** The followed request on the Overview's cards. It is loaded with the first story. */
 import { t } from '@lingui/core/macro';
-import { type JSX, type RefObject, useEffect } from 'react';
-import type { Place, RequestStep } from '../../../../protocol/request-story.ts';
-import { onStoryTime, useFollowed } from '../../../state/followed.ts';
+import type { JSX } from 'react';
+import type { RequestStep } from '../../../../protocol/request-story.ts';
+import { useFollowed } from '../../../state/followed.ts';
 import type { Box } from '../../../state/geometry.ts';
-import type { Polyline } from '../../canvas/geometry.ts';
+import { boxStyle, type Polyline } from '../../canvas/geometry.ts';
 import RequestLayer from '../../canvas/request/request-layer.tsx';
-import { scrollWithin } from '../action-in-sight.ts';
-import { boxStyle, type StandingLabels } from '../labels/label.ts';
+import type { StandingLabels } from '../labels/label.ts';
 import type { Layout } from '../layout/layout.ts';
-import { portBox } from '../layout/ports.ts';
 import { boxOf, restShare, stepLine } from './step-lines.ts';
 import './followed-request.css';
 
-interface Props {
+export default function FollowedRequest({
+  layout,
+  labels,
+}: {
   layout: Layout;
   labels: StandingLabels;
-  picture: RefObject<HTMLElement | null>;
-}
-
-export default function FollowedRequest({ layout, labels, picture }: Props): JSX.Element | null {
+}): JSX.Element | null {
   const followed = useFollowed();
-  useEffect(() => {
-    const root = picture.current;
-    if (!followed || !root) return;
-    const ends = endsOf(layout, followed.step);
-    if (ends.length > 0)
-      scrollWithin(root, Math.min(...ends.map(({ y }) => y)), Math.max(...ends.map(({ y, h }) => y + h)));
-    return onStoryTime(() => showPacket(root));
-  }, [followed, layout, picture]);
   if (!followed) return null;
-
   const { story, step } = followed;
-  const { width, height, density, model, left } = layout;
+  const { width, height, model, title, names } = layout;
   const lineOf = (one: RequestStep): Polyline => stepLine(layout, story, one);
   const internet = story.steps.flatMap(({ way }) => way).find(({ is }) => is === 'internet');
-  const obstacles = [...layout.cards.values()].flatMap(({ box, tiles, ports, statusLines }) => [
-    { ...box, h: density.padding + density.powerButton + statusLines * density.statusLine },
-    ...tiles.map((tile) => tile.box),
-    ...ports.map(portBox),
-  ]);
   const network = model.networks.find(({ name }) => name === step.network)?.id;
   const onward = step.kind === 'balance' && step.receiver;
   return (
     <>
       {model.following?.isExcerpt && (
-        <p className="absolute top-0.5 text-caption text-t2" style={{ left }}>
+        <p className="absolute leading-3 text-t2" style={{ left: title.x, top: 4, width: title.w }}>
           {t`Only the parts that this request passes are shown.`}
         </p>
       )}
@@ -57,9 +41,9 @@ export default function FollowedRequest({ layout, labels, picture }: Props): JSX
       <RequestLayer
         followed={followed}
         lineOf={lineOf}
-        size={{ width, height }}
-        ends={[...endsOf(layout, step), ...labels.all.filter(({ of }) => of === network)]}
-        obstacles={[...obstacles, ...labels.all]}
+        size={{ width, height: height - layout.inset }}
+        ends={[...endsOf(layout, step), ...names.filter(({ id }) => id === network)]}
+        obstacles={labels.occupied}
         restAt={(one) => restShare(layout, story, one)}
         onward={onward ? lineOf({ ...step, way: [step.way.at(-1)!, onward] }) : undefined}
       />
@@ -69,23 +53,12 @@ export default function FollowedRequest({ layout, labels, picture }: Props): JSX
 
 /** Returns the boxes of a step's places. Of a node, only the name has to stay in sight. */
 function endsOf(layout: Layout, { sender, receiver, way }: RequestStep): Box[] {
-  return [sender, ...way, receiver ?? sender].flatMap((place: Place) => {
+  return [sender, ...way, receiver ?? sender].flatMap((place) => {
     const box = boxOf(layout, place);
     const card = 'machine' in place && layout.cards.get(place.machine);
-    const name = card ? [{ ...card.box, h: layout.density.padding + layout.density.powerButton }] : [];
+    const name = card
+      ? [{ ...card.head.name, x: card.box.x + card.head.name.x, y: card.box.y + card.head.name.y }]
+      : [];
     return box && place.is !== 'node' ? [box, ...name] : name;
   });
-}
-
-function showPacket(picture: HTMLElement): void {
-  const packet = picture.querySelector('[data-followed-packet]')?.getBoundingClientRect();
-  if (!packet) return;
-  const { top, height } = picture.getBoundingClientRect();
-  // Presentation mode zooms the picture.
-  const scale = picture.offsetHeight / height;
-  scrollWithin(
-    picture,
-    (packet.top - top) * scale - 10,
-    Math.min(picture.offsetHeight - 6, (packet.bottom - top) * scale + 24),
-  );
 }

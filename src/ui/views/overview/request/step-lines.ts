@@ -1,17 +1,18 @@
 /**
  * The way of a followed request's steps through a layout. Only a packet on an overlay network runs along that network's line. Any
- * other crosses the lines, and goes from node to node below the cards.
+ * other crosses the lines, and goes from node to node along the clients' line.
  */
-import type { Party, Place, RequestStep, RequestStory } from '../../../../protocol/request-story.ts';
+import type { Place, RequestStep, RequestStory } from '../../../../protocol/request-story.ts';
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { LOST_AT } from '../../canvas/marks/mark.ts';
 import { boxAround, usualRest } from '../../canvas/request/story-marks.ts';
-import type { PlacedTile } from '../layout/card-layout.ts';
+import { turned } from '../layout/frame.ts';
+import { shoresOf } from '../layout/groups.ts';
 import type { Card, Layout } from '../layout/layout.ts';
-import { portBox, portOf, portPoint } from '../layout/ports.ts';
-import { trunkOf, wireOf } from '../layout/routes.ts';
-import { CLIENT_TRUNK } from '../layout/row-plan.ts';
+import { portBox, portOf } from '../layout/ports.ts';
+import { level, onFarEdge, placedWith, portPoint, wayFrom } from '../layout/routes.ts';
+import type { PlacedTile } from '../layout/tiles.ts';
 import { isTileOf } from '../model/followed-model.ts';
 
 const INTERNET = { w: 76, h: 22 } as const;
@@ -21,19 +22,18 @@ const INSET = 8;
 const cardOf = ({ cards }: Layout, place: Place | undefined): Card | undefined =>
   place && 'machine' in place ? cards.get(place.machine) : undefined;
 
-const tileOf = ({ tiles }: Card, party: Party): PlacedTile | undefined =>
-  tiles.find(({ tile }) => isTileOf(tile, party));
+const tileOf = (card: Card, place: Place): PlacedTile | undefined => placedWith(card, (tile) => isTileOf(tile, place));
 
-/** Returns the box that stands for a place. A load balancer is only a point on its network's line. */
+/** Returns the box that stands for a place. A load balancer is only a point on its network's lane. */
 export function boxOf(layout: Layout, place: Place): Box | undefined {
-  const { clients, width, rows } = layout;
-  if (place.is === 'client') return boxAround(clients, INSET);
+  const { clientWay, clientLine, width, isSideways } = layout;
+  if (place.is === 'client') return boxAround(clientWay[0]!, INSET);
   if (place.is === 'internet')
-    return { x: width - INTERNET.w - 2, y: (rows.at(-1)?.clientLine ?? clients.y) - INTERNET.h / 2, ...INTERNET };
+    return { x: width - INTERNET.w - 2, y: isSideways ? 0 : clientLine - INTERNET.h / 2, ...INTERNET };
   const card = cardOf(layout, place);
   if (!card || place.is === 'balancer') return undefined;
   if (place.is === 'container') return tileOf(card, place)?.box;
-  const port = place.is === 'port' && portOf(card, place.port);
+  const port = place.is === 'port' && portOf(card.ports, place.port);
   return port ? portBox(port) : card.box;
 }
 
@@ -58,11 +58,11 @@ export function stepLine(layout: Layout, story: RequestStory, step: RequestStep)
     if (!from && way.length > 1) return [];
     const isOnOverlay = network && ![from ?? to, to].some(isOutside) && !isCallerEnd(index - 1) && !isCallerEnd(index);
     if (!from) return (isOnOverlay ? toOverlay(to, network) : wayOut(layout, to)).slice(0, 1);
-    if (isOnOverlay) return joined(toOverlay(from, network), toOverlay(to, network), trunkOf(layout, network));
+    if (isOnOverlay) return joined(toOverlay(from, network), toOverlay(to, network));
     const card = cardOf(layout, from);
     const staysInside = card && card === cardOf(layout, to) && (from.is === 'container' || to.is === 'container');
-    const level = staysInside ? card.filledTo + 2 * INSET : undefined;
-    return joined(wayOut(layout, from, level), wayOut(layout, to, level), CLIENT_TRUNK);
+    const across = staysInside ? layout.tasksEnd + 2 : undefined;
+    return joined(wayOut(layout, from, across), wayOut(layout, to, across));
   });
   return points.filter(({ x, y }, index) => x !== points[index - 1]?.x || y !== points[index - 1]?.y);
 }
@@ -74,54 +74,45 @@ function beforeBalancer({ steps }: RequestStory, { exchange }: RequestStep, mach
   return before && 'machine' in before && before.machine === machine ? before : undefined;
 }
 
-/** Joins two ways at their ends. Ends in different rows meet on the upright line at `trunk`. */
-function joined(out: Polyline, back: Polyline, trunk: number): Polyline {
-  const ends = [out.at(-1)!, back.at(-1)!];
-  return [...out, ...(ends[0]!.y === ends[1]!.y ? [] : ends.map(({ y }) => ({ x: trunk, y }))), ...back.toReversed()];
-}
+/** Joins two ways that end on one line. */
+const joined = (out: Polyline, back: Polyline): Polyline => [...out, ...back.toReversed()];
 
 function wayToOverlay(layout: Layout, place: Place, network: string): Polyline {
   const card = cardOf(layout, place)!;
-  const tile = place.is === 'container' && tileOf(card, place);
-  const y = card.row.lines.get(network)!;
-  if (!tile && place.is !== 'port') return [{ x: card.box.x + card.box.w / 2, y }];
-  return (tile && wireOf(layout, card, tile, network)) || wayOut(layout, place, y);
+  const tile = tileOf(card, place);
+  const lane = layout.lanes.get(network)!;
+  if (tile) return wayFrom(layout, card, tile, lane, network);
+  return place.is === 'port' ? wayOut(layout, place, lane) : [level(layout, onFarEdge(layout, card, 0.5), lane)];
 }
 
-/** Returns the way from a place to the height `level`, or else to the line below its row. */
-function wayOut(layout: Layout, place: Place, level?: number): Polyline {
-  if (place.is === 'client') return [layout.clients];
+/** Returns the way from a place to the line at `across`, or else to the clients' line. */
+function wayOut(layout: Layout, place: Place, across?: number): Polyline {
+  if (place.is === 'client') return layout.clientWay;
   const card = cardOf(layout, place);
+  const to = (point: Point): Point => level(layout, point, across ?? layout.clientLine);
   if (!card) {
-    const { x, y, h } = boxOf(layout, place)!;
-    return [{ x, y: y + h / 2 }];
+    const { x, y, w, h } = boxOf(layout, place)!;
+    return [to(layout.isSideways ? { x: x + w, y: y + h } : { x, y })];
   }
-  const y = level ?? card.row.clientLine;
-  const tile = place.is === 'container' && tileOf(card, place);
-  let start: Polyline = [{ x: card.box.x + INSET, y: card.row.bottom }];
-  if (tile) start = tileExit(card, tile.box);
   if (place.is === 'port') {
-    const port = portPoint(card, place.port);
-    start = [{ x: port.x, y: port.y + Math.sign(y - port.y) * (INSET + 3) }];
+    const port = portPoint(layout, card, place.port);
+    return [port, to(port)];
   }
   // On its way out of the node, a packet passes none of the published ports.
-  if (tile && level === undefined)
-    start = [...start, ...[start.at(-1)!.x, card.box.x + INSET].map((x) => ({ x, y: card.filledTo + 2 * INSET }))];
-  return [...start, { x: start.at(-1)!.x, y }];
-}
-
-/** Leaves a tile clear of its wires, and of the tiles below it. */
-function tileExit({ tiles }: Card, { x, y, w, h }: Box): Polyline {
-  const isLowest = !tiles.some(({ box }) => box.y > y && box.x < x + w && box.x + box.w > x);
-  return isLowest ? [{ x: x + w - INSET, y: y + h }] : [0, 4].map((out) => ({ x: x + w + out, y: y + h / 2 }));
+  const door = onFarEdge(layout, card, 0.04);
+  const tile = tileOf(card, place);
+  if (!tile) return [door, to(door)];
+  const way = wayFrom(layout, card, tile, across ?? layout.tasksEnd + 2);
+  return across === undefined ? [...way, level(layout, door, layout.tasksEnd + 2), to(door)] : way;
 }
 
 /** Returns the middle of the longest stretch on the step's network. Half-way can be where the packet only crosses another. */
-function shareOnNetwork({ model, rows }: Layout, step: RequestStep, line: Polyline): number {
-  const network = model.networks.find(({ name }) => name === step.network)?.id ?? '';
-  const stretches = line.flatMap(({ x, y }, index) => {
-    if (!rows.some(({ lines }) => lines.get(network) === y)) return [];
-    const next = line[index + 1];
+function shareOnNetwork(layout: Layout, step: RequestStep, line: Polyline): number {
+  const lane = layout.lanes.get(layout.model.networks.find(({ name }) => name === step.network)?.id ?? '');
+  const upright = line.map((point) => turned(layout, point));
+  const stretches = upright.flatMap(({ x, y }, index) => {
+    if (y !== lane) return [];
+    const next = upright[index + 1];
     return { from: lengthOf(line.slice(0, index + 1)), length: next?.y === y ? Math.abs(next.x - x) : 0 };
   });
   const [longest] = stretches.sort((a, b) => b.length - a.length);
@@ -150,8 +141,8 @@ export function restShare(layout: Layout, story: RequestStory, step: RequestStep
     return room === 'task' || room === 'app' || step.way.at(-1)!.is !== 'container' ? 1 : entering(1);
   }
   if (from && from.node.island !== to.node.island) {
-    const { box } = from.row.shores.find(({ island }) => island === from.node.island)!;
-    return leaving({ ...box, h: from.row.clientLine - box.y });
+    const { box } = shoresOf(layout).find(({ island }) => island === from.node.island)!;
+    return leaving(turned(layout, { ...turned(layout, box), h: layout.clientLine }));
   }
   if (from && !from.node.isReachable) return leaving(from.box);
   return entering(step.way.at(-1)!.is === 'port' ? 3 * INSET : INSET / 2);

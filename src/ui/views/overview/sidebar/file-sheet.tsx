@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { EqualNot, FileText } from 'lucide-react';
 import type { JSX } from 'react';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { shortImage } from '../model/tiles.ts';
+import { shortImage } from '../../parts/tile.ts';
 import { fileEntries, ignoredKeys } from './file-entries.ts';
 
 export const FILE_WIDTH = 172;

@@ -8,13 +8,12 @@ import { perform } from '../../../actions/effects.ts';
 import { useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
 import { Tooltip } from '../../../components/tooltip.tsx';
-import { serviceIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { openForm } from '../../../state/dialog.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { wordsOf } from '../../canvas/short-names.ts';
-import { shortImage } from '../model/tiles.ts';
-import { markStyle } from '../parts/hue-mark.ts';
+import { ServiceIcon } from '../../parts/task-icon.tsx';
+import { shortImage } from '../../parts/tile.ts';
 import type { RowDetails } from './sidebar-plan.ts';
 import { SlotStrip } from './slot-strip.tsx';
 import { useFailuresNote, useServiceStatus } from './use-service-status.ts';
@@ -62,19 +61,15 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
             data-ref={ref}
             aria-pressed={isSelected}
             onClick={() => select(ref)}
-            className={`flex min-w-0 grow items-center gap-1.5 rounded-tag text-left phone:min-h-11 ${isTight ? 'min-h-6' : 'min-h-7'}`}
+            className={`flex min-w-0 grow items-center gap-1 rounded-tag text-left phone:min-h-11 ${isTight ? 'min-h-6' : 'min-h-7'}`}
           >
-            <Chip hueIndex={service.hueIndex} />
+            <ServiceIcon hueIndex={service.hueIndex} image={image} />
             <span className="grid min-w-0 text-small leading-[13px]">
               <b className={`wrap-anywhere ${hasImage ? 'text-body leading-3.5' : ''}`}>
                 <BreakableName name={label} />
               </b>{' '}
               {note && !hasImage && label.length <= CHARACTERS.name && (
-                <span
-                  className={`overflow-x-clip tracking-tight text-ellipsis whitespace-nowrap min-w-0 ${noteColour}`}
-                >
-                  {note}
-                </span>
+                <span className={`tracking-tight min-w-0 ${noteColour}`}>{note}</span>
               )}
             </span>
           </button>
@@ -171,23 +166,5 @@ function BreakableName({ name }: { name: string }): JSX.Element {
         </Fragment>
       ))}
     </>
-  );
-}
-
-function Chip({ hueIndex }: { hueIndex: number }): JSX.Element {
-  const { fill, edge, ink } = serviceIdentity(
-    hueIndex,
-    useCluster((state) => state.theme),
-  );
-  return (
-    <span
-      className="overview-marked relative size-4.5 flex-none rounded-tag border"
-      style={{
-        background: fill,
-        borderColor: `color-mix(in srgb, ${edge} 45%, transparent)`,
-        color: ink,
-        ...markStyle(hueIndex),
-      }}
-    />
   );
 }

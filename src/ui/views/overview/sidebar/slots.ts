@@ -1,14 +1,13 @@
 /** Desired against actual: one slot for each replica that a service should have. */
 
-import { liveContainer, stopCause } from '../../../../diagnosis/facts/actual-state.ts';
-import { isUp } from '../../../../protocol/really-running.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
-import { machineNamed, nodeWithId } from '../../../state/rows.ts';
+import { nodeWithId } from '../../../state/rows.ts';
 import { taskCounts } from '../../../state/running-count.ts';
-import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';
+import { taskCondition } from '../../canvas/task-condition.ts';
+import { isUnplaceable, isWantedDown } from '../../canvas/task-states.ts';
 
-/** Best first. During an update a slot has two tasks, and shows the better. */
-const STATES = ['running', 'starting', 'empty'] as const;
+/** Best first. During an update a slot has two tasks, and shows the better. All but the last are a task's look. */
+const STATES = ['running', 'unconfirmed', 'unhealthy', 'paused', 'starting', 'empty'] as const;
 export type SlotState = (typeof STATES)[number];
 
 /** More would be too narrow to see, or too slow to find for every snapshot. */
@@ -30,16 +29,7 @@ export function slotsOf(snapshot: Snapshot, service: ServiceView): Map<number, S
 }
 
 function stateOf(task: TaskView, snapshot: Snapshot): SlotState {
-  // A task without a node has an error once the scheduler has found none.
-  if (task.nodeId === null) return task.err ? 'empty' : 'starting';
-  const machine = machineNamed(snapshot, task.machine);
-  if (
-    !machine ||
-    hasEnded(task.state) ||
-    stopCause(task, machine) ||
-    nodeWithId(snapshot, task.nodeId)?.state === 'down'
-  )
-    return 'empty';
-  const container = liveContainer(task, machine);
-  return (container ? isUp(container, task) : task.state === 'running') ? 'running' : 'starting';
+  if (isUnplaceable(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down') return 'empty';
+  const { look } = taskCondition(task, snapshot);
+  return look === 'pending' ? 'starting' : (STATES.find((state) => state === look) ?? 'empty');
 }

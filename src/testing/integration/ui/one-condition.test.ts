@@ -1,0 +1,90 @@
+/** Every view, the slots and the inspector show the same condition of a task, and the same status of a node. */
+import { describe, expect, test } from 'vitest';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { detailRowsOf } from '../../../ui/features/inspector/detail-rows.ts';
+import { inspect } from '../../../ui/features/inspector/subject.ts';
+import { type Summary, summaryOf } from '../../../ui/features/inspector/summary.ts';
+import { workloadsOf } from '../../../ui/views/application/workloads.ts';
+import type { TaskLook } from '../../../ui/views/canvas/task-condition.ts';
+import { routeModel } from '../../../ui/views/network/route-model.ts';
+import { withStoryTasks } from '../../../ui/views/network/story-model.ts';
+import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
+import { type SlotState, slotsOf } from '../../../ui/views/overview/sidebar/slots.ts';
+import { presentColumns } from '../../../ui/views/scheduler/columns.ts';
+import { countedTasks } from '../../../ui/views/scheduler/counted-tasks.ts';
+import { after as play } from '../../fixtures/ui/after-moves.ts';
+import { modelOf } from '../../fixtures/ui/overview.ts';
+
+const summaryFor = (snapshot: Snapshot, ref: ObjectRef): Summary => summaryOf(snapshot, inspect(snapshot, [], ref));
+const named = <Node extends { name: string }>(nodes: readonly Node[], name: string): Node =>
+  nodes.find((node) => node.name === name)!;
+
+const SICK = [
+  'node1: docker service create -d --name sick --constraint node.hostname==node4 --stop-signal SIGCONT --stop-grace-period 60s',
+  '--health-cmd false --health-interval 1s --health-retries 1 nginx; 15',
+].join(' ');
+
+test.each<[TaskLook, string, string, SlotState, string, number]>([
+  ['running', '1', 'web', 'running', 'Running on node4', 6],
+  ['paused', 'node4: docker pause $(docker ps -q); 1', 'web', 'paused', 'is paused', 5],
+  ['unhealthy', SICK, 'sick', 'unhealthy', 'Unhealthy on node4', 0],
+  ['failed', '!power-off node4; 3', 'web', 'empty', 'node4 is powered off', 5],
+  // Its replacement has the slot by now.
+  ['stranded', '!partition node4; 25', 'web', 'running', 'still runs on node4', 6],
+])('every view shows a task that is %s', async (look, moves, name, slot, words, count) => {
+  const snapshot = await play('first-swarm', moves);
+  const service = named(snapshot.services, name);
+  const task = snapshot.tasks.find(({ serviceId, machine }) => serviceId === service.id && machine === 'node4')!;
+  const ref: ObjectRef = `task:${task.id}`;
+  const isIt = (tile: { ref: ObjectRef }): boolean => tile.ref === ref;
+  const network = withStoryTasks(snapshot, routeModel(snapshot, snapshot.machines, null, { service }));
+  const [column] = presentColumns(snapshot, ['node4'], countedTasks(snapshot.tasks, [], null));
+  expect({
+    overview: named(modelOf(snapshot).nodes, 'node4').tiles.find(isIt)?.look,
+    map: named(new MapModeller().describe(snapshot).nodes, 'node4').tiles.find(isIt)?.look,
+    network: named(network.nodes, 'node4').tasks.find(isIt)?.condition?.look,
+    scheduler: column!.blocks.find((block) => block.task === task)?.condition?.look,
+    inspector: summaryFor(snapshot, ref).look,
+  }).toEqual({ overview: look, map: look, network: look, scheduler: look, inspector: look });
+  expect(slotsOf(snapshot, service).get(task.slot)).toBe(slot);
+  expect(summaryFor(snapshot, ref)).toMatchObject({
+    status: expect.stringContaining(words),
+    isFailing: look !== 'running',
+  });
+  expect(named(workloadsOf(snapshot, new Map()), name).replicas?.count).toBe(count);
+});
+
+describe('the inspector of a node', () => {
+  test('shows every note that its card has no room for', async () => {
+    const moves = [
+      'node1: docker node update --label-add disk=ssd --availability drain node4',
+      '!link-cut node4 node5; !disk-full node4; !clock-jump node4 90; !port-close node4 9000/tcp; 2',
+    ];
+    const snapshot = await play('first-swarm', moves.join('; '));
+    const { main } = detailRowsOf(snapshot, inspect(snapshot, [], 'machine:node4'));
+    const shown = [
+      ...summaryFor(snapshot, 'machine:node4').status.split(' · '),
+      ...main.flatMap(({ values }) => values.map(({ text }) => text)),
+    ];
+    const notes = named(modelOf(snapshot).nodes, 'node4').notes.map(({ text }) => text);
+    expect(notes).toEqual(expect.arrayContaining(['Drain', 'Disk full', 'No link to node5', 'disk=ssd']));
+    expect(shown).toEqual(expect.arrayContaining(notes));
+  });
+
+  test.each([
+    ['1', /^Worker$/, undefined],
+    ['!power-off node4; 8', /^Powered off · Worker · Marked Down in \d+\ss$/, 'Leader sees: Ready'],
+    ['!power-off node4; 30', /^Powered off · Worker · Marked Down$/, undefined],
+    ['!partition node4; 30', /^Worker · Marked Down · Cut off$/, 'Leader sees: Down'],
+  ])('after %s, says what is true, and what the leader believes only if that differs', async (moves, truth, belief) => {
+    const summary = summaryFor(await play('first-swarm', moves), 'machine:node4');
+    expect([summary.status, summary.belief]).toEqual([expect.stringMatching(truth), belief]);
+  });
+});
+
+test('the Network view takes the crown from a leader that has been replaced', async () => {
+  const snapshot = await play('first-swarm', '!daemon-pause node1; 30');
+  const { nodes } = routeModel(snapshot, snapshot.machines, null, { service: undefined });
+  expect(nodes.filter(({ isLeader }) => isLeader).map(({ name }) => name)).toEqual([modelOf(snapshot).leader]);
+});

@@ -1,0 +1,23 @@
+/** Chooses the wording that fits a width. */
+import type { Measure } from './geometry.ts';
+
+/** Returns the width of a text in one size and weight. */
+export type Ruler = (text: string) => number;
+
+export const rulerOf =
+  (measure: Measure, size: number, weight: number): Ruler =>
+  (text) =>
+    measure(text, size, weight);
+
+/** Returns the first wording that fits, if any does. */
+export const fitting = (wordings: readonly string[], width: number, ruler: Ruler): string | undefined =>
+  wordings.find((text) => ruler(text) <= width);
+
+/** As a last resort, cuts the last wording. A name keeps its end, which tells it from the others. */
+export function clipped(wordings: readonly string[], width: number, ruler: Ruler, kept: 'start' | 'end'): string {
+  const last = wordings.at(-1) ?? '';
+  let text = fitting(wordings, width, ruler);
+  for (let length = last.length - 1; text === undefined && length > 0; length--)
+    text = fitting([kept === 'end' ? `…${last.slice(-length)}` : `${last.slice(0, length).trim()}…`], width, ruler);
+  return text ?? '';
+}

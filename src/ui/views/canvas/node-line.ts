@@ -1,0 +1,90 @@
+/** Sums a node's status up in the one line that its card has, and in what the leader believes of it. */
+import { t } from '@lingui/core/macro';
+import { hasLeft, isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
+import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
+import type { MachineView, NodeView, Snapshot } from '../../../protocol/snapshot.ts';
+import { dispatcherOf } from './dispatcher-of.ts';
+import { hostCondition } from './node-condition.ts';
+import { countdownWith, isAlive, isReconnecting, type NodeStatus, type Note } from './node-status.ts';
+
+export interface StatusLine {
+  /** Longest first. In a countdown, `TIME` stands for the seconds that are left. */
+  wordings: string[];
+  tone: Note['tone'];
+  /** It tells only of the node's part in Raft, which a lesson can hide. */
+  isOfRaft: boolean;
+  /** The role and every note. */
+  hint: string;
+}
+
+export interface Belief {
+  /** Longest first. */
+  wordings: string[];
+  hint: string;
+}
+
+const FAULT = 4;
+
+export const TIME = '00 s';
+
+/** Returns null while the leader is right, if there is none, and on a watched swarm, of which only the belief is known. */
+export function beliefOf(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): Belief | null {
+  const leader = dispatcherOf(snapshot);
+  if (!node || !leader || leader === machine.name || machine.known === 'node') return null;
+  const runs = isAlive(machine) && !hasLeft(machine, node.id);
+  const isLost =
+    !runs ||
+    hostCondition(snapshot, machine) !== null ||
+    (node.silence !== undefined && isOutOfContact(machine, snapshot));
+  const isRight = node.state === 'ready' ? !isLost : node.state === 'down' && !runs;
+  // A node that is about to register again says so in its own line.
+  if (isRight || isReconnecting(machine, node, snapshot)) return null;
+  const state = nodeStateText(node.state);
+  return {
+    wordings: [t`Leader sees: ${state}`, t`Sees: ${state}`],
+    hint: t`The leader lists this node as ${state}. It knows a node only by its heartbeats, so its record can be wrong.`,
+  };
+}
+
+/** The most urgent note takes the line. `hasBelief`: the managers' record is shown elsewhere. */
+export function statusLine({ role, tone, notes }: NodeStatus, hasBelief: boolean): StatusLine {
+  const hint = [
+    role,
+    ...notes.flatMap(({ text, countdown, kind }) => (countdown || kind === 'plate' ? [] : text)),
+  ].join(' · ');
+  const [note, ...others] = notes
+    .filter(({ kind, countdown }) => kind !== 'plate' && countdown !== 'down' && !(kind === 'record' && hasBelief))
+    .sort((a, b) => urgencyOf(b) - urgencyOf(a));
+  const isOfRaft = ['leader', 'candidate', 'member'].includes(tone) && (!note || note.kind === 'raft');
+  const roles = role === t`Powered off` ? [role, t({ message: 'Off', context: 'a node without power' })] : [role];
+  const ownTone = tone === 'failed' ? 'danger' : tone === 'leader' || tone === 'candidate' ? 'accent' : 'plain';
+  if (!note) return { wordings: roles, tone: ownTone, isOfRaft, hint };
+  const texts = note.countdown ? [countdownWith('election', TIME)] : [note.text, ...(note.short ? [note.short] : [])];
+  const faults = others.filter((other) => urgencyOf(other) === FAULT).length;
+  const [text, ...shorter] = texts as [string];
+  const counted = faults > 0 && !note.countdown ? [`${text} +${faults}`] : [];
+  // The badge shows a role too, but not why a host is out of the swarm.
+  if (tone === 'failed') {
+    const both = texts.flatMap((one) => roles.map((own) => `${own} · ${one}`));
+    return { wordings: [...both, ...roles], tone: 'danger', isOfRaft, hint };
+  }
+  return {
+    wordings: [
+      `${role} · ${counted[0] ?? text}`,
+      ...counted,
+      text,
+      ...(note.kind === 'raft' ? [role] : []),
+      ...shorter,
+    ],
+    tone: note.tone,
+    isOfRaft,
+    hint,
+  };
+}
+
+/** A fault of the host comes first. A wall already shows that a node is cut off, so its part in an election says more. */
+function urgencyOf({ kind, tone, condition }: Note): number {
+  if (kind === 'raft') return 3;
+  if (tone !== 'danger') return Number(tone === 'accent');
+  return condition === 'cut-off' || kind === 'record' ? 2 : FAULT;
+}

@@ -1,0 +1,158 @@
+/**
+ * The one condition of a task, for every view, the slots, the inspector and the map. It says what is true: where the managers' record
+ * and the node's container disagree, the container decides, and the record becomes the `belief`.
+ */
+import { t } from '@lingui/core/macro';
+import { isOutOfContact, isUnreachable, stopCause } from '../../../diagnosis/facts/actual-state.ts';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { machineNamed, nodeWithId, splitRef, taskWithId } from '../../state/rows.ts';
+import { hasEnded, isUnplaceable, isWantedDown, type PreviewedTask } from './task-states.ts';
+
+/**
+ * `stranded` still runs, although the managers have given it up. `unconfirmed` is on an unreachable or Down node of a watched swarm.
+ * `comes` and `goes` belong to the preview of a command.
+ */
+export type TaskLook =
+  | 'pending'
+  | 'starting'
+  | 'running'
+  | 'unhealthy'
+  | 'paused'
+  | 'stranded'
+  | 'unconfirmed'
+  | 'stopping'
+  | 'failed'
+  | 'ended'
+  | 'comes'
+  | 'goes';
+
+export interface TaskCondition {
+  look: TaskLook;
+  /** Wordings of what is true, longest first. */
+  states: string[];
+  /** It simply runs, which needs no word. */
+  isPlain?: boolean;
+  /** What the managers believe, as a sentence. Absent while they are right. */
+  belief?: string;
+}
+
+const is = (look: TaskLook, ...states: string[]): TaskCondition => ({ look, states });
+
+export function taskCondition(task: TaskView, snapshot: Snapshot): TaskCondition {
+  const machine = machineNamed(snapshot, task.machine);
+  const container = machine?.containers.find(({ taskId }) => taskId === task.id);
+  const truth = recordedCondition(task, container, snapshot) ?? hostedCondition(task, machine!, container, snapshot);
+  if (truth.look === 'stranded') return { ...truth, belief: t`The managers have given it up.` };
+  const isOnlyListed = task.state === 'running' && (truth.look === 'paused' || stopCause(task, machine) !== null);
+  return isOnlyListed ? { ...truth, belief: t`The managers still list it as Running.` } : truth;
+}
+
+/** For a view that knows a task or a container only by its ref and its host. Its rows may be gone, or no manager may list it. */
+export function conditionOn(host: string, ref: ObjectRef, snapshot: Snapshot): TaskCondition {
+  const { id } = splitRef(ref);
+  const machine = machineNamed(snapshot, host);
+  const container = machine?.containers.find((one) => one.id === id || one.taskId === id);
+  const task = taskWithId(snapshot, container?.taskId ?? id);
+  if (task?.machine && !container?.isRerun) return taskCondition(task, snapshot);
+  return machine && container ? containerCondition(container, machine) : is('failed', t`Stopped`);
+}
+
+export const hasStopped = ({ look }: TaskCondition): boolean => look === 'failed' || look === 'ended';
+
+/** Returns the shortest word for a task that neither runs as it should nor is on its way to that. Otherwise it is empty. */
+export const troubleWord = ({ look, states }: TaskCondition): string =>
+  look === 'running' || look === 'pending' || look === 'starting' ? '' : states.at(look === 'stranded' ? 0 : -1)!;
+
+const dockerState = ({ state }: TaskView): string => state.charAt(0).toUpperCase() + state.slice(1);
+
+/** Returns null for a task that is on a host and has not ended, because then the host knows better. */
+function recordedCondition(
+  task: TaskView,
+  container: ContainerView | undefined,
+  snapshot: Snapshot,
+): TaskCondition | null {
+  const { preview } = task as Partial<PreviewedTask>;
+  if (preview === 'comes') return is('comes', t`Would be added`, t`New`);
+  if (preview === 'goes') return is('goes', t`Would be stopped`, t`Would stop`);
+  if (task.state === 'failed' || task.state === 'rejected') return is('failed', dockerState(task));
+  // A program that exits cleanly when it is stopped for its health leaves a task that is Complete.
+  if (task.state === 'complete' && container?.health === 'unhealthy' && container.probes?.at(-1) === 'failed')
+    return is('failed', t`Complete, unhealthy`, t`Unhealthy`);
+  if (hasEnded(task.state)) return is('ended', ...replacement(task, snapshot), dockerState(task));
+  if (machineNamed(snapshot, task.machine)) return null;
+  if (task.machine !== null) return is(lostLook(task, snapshot), t`Lost`);
+  return isUnplaceable(task) ? is('pending', t`No suitable node`, dockerState(task)) : is('pending', dockerState(task));
+}
+
+function hostedCondition(
+  task: TaskView,
+  machine: MachineView,
+  container: ContainerView | undefined,
+  snapshot: Snapshot,
+): TaskCondition {
+  const node = nodeWithId(snapshot, task.nodeId);
+  const isDown = node?.state === 'down';
+  const cause = stopCause(task, machine);
+  if (cause === 'container-ended' && isWantedDown(task) && !isDown)
+    return is('ended', ...replacement(task, snapshot), t`Stopped`);
+  const lost = lostLook(task, snapshot);
+  if (cause && (container || task.state === 'running')) return is(lost, ...replacement(task, snapshot), t`Stopped`);
+  const isUntold = isWantedDown(task) && !container?.stopping && isOutOfContact(machine, snapshot);
+  if ((isDown || isUntold) && container?.state === 'running') return is('stranded', t`Still running`, t`Running`);
+  if (isDown && container?.state === 'paused') return is('paused', t`Paused`);
+  if (isDown && machine.known === 'node')
+    return is('unconfirmed', ...(task.state === 'running' ? [t`May still run`] : []), t`Unconfirmed`);
+  if (isDown || cause) return is(lost, ...replacement(task, snapshot), isDown ? t`Lost` : t`Not started`);
+  if (isUnreachable(machine, node)) return is('unconfirmed', t`Unconfirmed`);
+  return agentCondition(task, machine, container);
+}
+
+/** An order counts only once the node's agent has received it. */
+function agentCondition(task: TaskView, machine: MachineView, container: ContainerView | undefined): TaskCondition {
+  const desiredState = machine.known === 'node' ? task.desiredState : (machine.desiredStates?.[task.id] ?? 'running');
+  if (isWantedDown(container?.stopping ? task : { ...task, desiredState })) return is('stopping', t`Stopping`);
+  if (task.state === 'ready' && desiredState === 'ready') return is('starting', t`Waiting to start`, t`Waiting`);
+  // The agent cannot report while there is no leader, so a container may run before its task does.
+  if (container?.state === 'running' || container?.state === 'paused') return liveCondition(container);
+  if (task.state === 'running') return liveCondition(undefined);
+  return is(task.state === 'assigned' && !container ? 'pending' : 'starting', dockerState(task));
+}
+
+/** A lost task stops being a failure once its replacement runs. */
+const lostLook = ({ successor }: TaskView, snapshot: Snapshot): TaskLook =>
+  taskWithId(snapshot, successor)?.state === 'running' ? 'ended' : 'failed';
+
+function replacement(task: TaskView, snapshot: Snapshot): string[] {
+  const successor = taskWithId(snapshot, task.successor);
+  const replacedOn = successor?.machine;
+  if (!replacedOn || replacedOn === task.machine) return [];
+  return successor.state === 'running' ? [t`Replaced on ${replacedOn}`, t`Replaced`] : [t`New task on ${replacedOn}`];
+}
+
+/** The condition of a container whose processes exist. A watched swarm shows none, so there the task's state has to do. */
+export function liveCondition(container: ContainerView | undefined): TaskCondition {
+  if (container?.state === 'paused') return is('paused', t`Paused`);
+  switch (container?.health) {
+    case 'unhealthy':
+      return is('unhealthy', t`Unhealthy`);
+    case 'starting':
+      return is('starting', t`Health: starting`, t`Starting`);
+    case 'healthy':
+      return is('running', t`Healthy`);
+    default:
+      return { ...is('running', t`Running`), isPlain: true };
+  }
+}
+
+/** The condition of a container that no known task accounts for. */
+export function containerCondition(container: ContainerView, { power, daemon }: MachineView): TaskCondition {
+  const { state, exitCode, takenPort } = container;
+  if (state === 'exited' || state === 'dead' || state === 'removing')
+    // SIGTERM and SIGKILL are how `docker stop` ends a container.
+    return is([0, 137, 143].includes(exitCode) ? 'ended' : 'failed', t`Exited (${exitCode})`, t`Exited`);
+  if (!power || (state === 'restarting' && daemon === 'stopped')) return is('failed', t`Stopped`);
+  if (takenPort) return is('failed', t`Port ${takenPort} taken`, t`Port taken`, t`Created`);
+  if (state === 'created') return is('starting', t`Created`);
+  return state === 'restarting' ? is('starting', t`Restarting`) : liveCondition(container);
+}

@@ -1,0 +1,123 @@
+/** Draws what stands at the foot of a card: missed heartbeats, its certificate, reservations, cores, volumes, secrets, configs and labels. */
+import { t } from '@lingui/core/macro';
+import { Badge, BadgeCheck, FileCog, Heart, HeartOff, KeyRound, Tag } from 'lucide-react';
+import type { CSSProperties, JSX } from 'react';
+import { toggleDrawing } from '../../../state/drawings.ts';
+import { CountdownText } from '../../parts/clocks.tsx';
+import { DetailLines } from '../../parts/detail-lines.tsx';
+import { LabelledMark } from '../../parts/labelled-mark.tsx';
+import { Cores } from '../../parts/load-marks.tsx';
+import { FIXTURE_GAP, type Fixture } from '../layout/fixtures.ts';
+import type { Card } from '../layout/layout.ts';
+import { certificateTexts, filesTexts } from '../model/holdings.ts';
+import { CapacityBar } from './capacity-bar.tsx';
+import { Volume } from './volume.tsx';
+
+type Of<Kind extends Fixture['is']> = Omit<Extract<Fixture, { is: Kind }>, 'key'>;
+
+export function CardFoot({ card, style }: { card: Card; style: CSSProperties }): JSX.Element | null {
+  if (card.fixtures.length === 0) return null;
+  return (
+    <div className="absolute z-2 flex flex-wrap" style={{ ...style, columnGap: FIXTURE_GAP }}>
+      {card.fixtures.map((fixture) => (
+        <div key={fixture.key} style={{ width: fixture.w, order: Number(fixture.is === 'missed') }}>
+          {drawn(fixture, card.node.name)}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function drawn({ key: _, ...fixture }: Fixture, node: string): JSX.Element {
+  switch (fixture.is) {
+    case 'missed':
+      return <MissedHeartbeats {...fixture} node={node} />;
+    case 'certificate':
+      return <Certificate {...fixture} />;
+    case 'detail':
+      return <DetailLines details={[fixture.detail]} />;
+    case 'capacity':
+      return <CapacityBar plan={fixture.plan} />;
+    case 'cores':
+      return <Cores node={node} hasWords={fixture.hasWords} />;
+    case 'volume':
+      return <Volume {...fixture} />;
+    case 'volumes':
+      return (
+        <div className="part-line overflow-hidden">
+          {fixture.volumes.map((volume) => (
+            <Volume key={volume.name} volume={volume} />
+          ))}
+        </div>
+      );
+    case 'files':
+      return <Files {...fixture} />;
+    case 'plate':
+      return <Plate {...fixture} />;
+  }
+}
+
+function MissedHeartbeats({ node, count, limit, hearts, text, h }: Of<'missed'> & { node: string }): JSX.Element {
+  return (
+    <LabelledMark
+      label={t`${node} has missed ${count} of ${limit} heartbeats`}
+      data-layer="managers"
+      data-drawing="node-heartbeat"
+      className="part-line overview-missed"
+      style={{ height: h }}
+    >
+      {[...Array(hearts).keys()].map((beat) =>
+        beat < (count * hearts) / limit ? (
+          <HeartOff key={beat} strokeWidth={2.5} />
+        ) : (
+          <Heart key={beat} className="text-t3" />
+        ),
+      )}
+      <CountdownText node={node} countdown="down" text={text} />
+    </LabelledMark>
+  );
+}
+
+function Files({ files, text }: Of<'files'>): JSX.Element {
+  const { kind, names, isGone } = files;
+  const Icon = kind === 'secret' ? KeyRound : FileCog;
+  const [count, list] = [filesTexts(files).at(-1)!, names.join(', ')];
+  return (
+    <LabelledMark
+      label={isGone ? t`${count} deleted from this node: ${list}` : t`${count} for the tasks on this node: ${list}`}
+      data-drawing={kind === 'secret' ? kind : undefined}
+      data-state={isGone ? 'gone' : 'held'}
+      className={`part-line ${isGone ? 'text-t3 line-through' : ''}`}
+    >
+      <Icon strokeWidth={2.5} />
+      {text}
+    </LabelledMark>
+  );
+}
+
+function Certificate({ state, lines, h }: Of<'certificate'>): JSX.Element {
+  const text = certificateTexts(state).at(-1)!.at(-1)!;
+  return (
+    <LabelledMark label={t`Certificate: ${text}`} data-drawing="certificate" data-state={state} className="flex">
+      <span data-seal={state} className="part-line overview-seal" style={{ height: h }}>
+        {state === 'old' ? <Badge /> : <BadgeCheck />}
+        {lines.join('\n')}
+      </span>
+    </LabelledMark>
+  );
+}
+
+function Plate({ note: { icon, hint, labelKey }, text, h }: Of<'plate'>): JSX.Element {
+  return (
+    <div
+      data-hint={hint}
+      className="part-line items-end whitespace-normal text-t2"
+      style={{ height: h }}
+      // The Tools menu does the same by keyboard.
+      {...(labelKey && { 'data-action': true, onClick: () => toggleDrawing('zone', labelKey) })}
+    >
+      {icon && <Tag aria-hidden="true" className="self-center" />}
+      {text}
+    </div>
+  );
+}

@@ -1,0 +1,41 @@
+/** The arcs between the nodes' badges. One arc joins the leader to each node, and carries all that the two exchange. */
+import type { Point } from '../../../state/geometry.ts';
+import type { Polyline } from '../../canvas/geometry.ts';
+import { turned } from './frame.ts';
+import type { Card, Layout } from './layout.ts';
+
+const SEGMENTS = 12;
+/** The arcs of more workers than this share one trunk. */
+const FEW_WORKERS = 2;
+
+/** Returns the point of a node's badge at which its arcs end, for an upright picture. */
+export function footOf(layout: Layout, { box, head: { badge } }: Card): Point {
+  const { x, y, w } = turned(layout, { ...badge, x: box.x + badge.x, y: box.y + badge.y });
+  return { x: x + w / 2, y: y - 2 };
+}
+
+/** Returns the way from one node to another, the same in both directions; null unless they are two cards of the picture. */
+export function arcOf(layout: Layout, from: string, to: string): Polyline | null {
+  const [a, b] = [layout.cards.get(from), layout.cards.get(to)];
+  if (!a || !b || a === b) return null;
+  const cards = [...layout.cards.values()];
+  const [start, end] = [footOf(layout, a), footOf(layout, b)];
+  const hasTrunk = cards.filter(({ node }) => node.isInSwarm && !node.isManager).length > FEW_WORKERS;
+  const isOnTrunk = hasTrunk && !(a.node.isManager && b.node.isManager);
+  const spanned = cards.filter(({ node }) => (hasTrunk ? node.isManager : node.isInSwarm));
+  const feet = [a, b, ...spanned].map((card) => footOf(layout, card).x);
+  const distance = Math.abs(end.x - start.x);
+  const highest = start.y - layout.arcTop;
+  // Rising with more than the root of their width, the arcs of one node nest without crossing.
+  const share = isOnTrunk ? 1 : (hasTrunk ? 0.78 : 1) * (distance / (Math.max(...feet) - Math.min(...feet))) ** 0.55;
+  const rise = isOnTrunk ? highest : Math.min(highest * share, distance / 2);
+  const neighbours = Math.abs(footOf(layout, cards[1]!).x - footOf(layout, cards[0]!).x);
+  const bend = isOnTrunk ? Math.min(distance / 2, neighbours / 2, highest * 1.2) : distance / 2;
+  const quarter = (foot: Point, towards: number): Point[] =>
+    Array.from({ length: SEGMENTS + 1 }, (_, index) => {
+      const angle = (Math.PI * index) / 2 / SEGMENTS;
+      return { x: foot.x + towards * bend * (1 - Math.cos(angle)), y: foot.y - rise * Math.sin(angle) };
+    });
+  const direction = Math.sign(end.x - start.x);
+  return [...quarter(start, direction), ...quarter(end, -direction).reverse()].map((point) => turned(layout, point));
+}

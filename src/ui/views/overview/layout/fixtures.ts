@@ -1,0 +1,124 @@
+/** Chooses and words what stands at the foot of a card, below its tasks: missed heartbeats, volumes, secrets, cores, labels and what a drawing adds. */
+import { t } from '@lingui/core/macro';
+import { fitting, type Ruler, rulerOf } from '../../canvas/fit-words.ts';
+import type { Measure } from '../../canvas/geometry.ts';
+import { TIME } from '../../canvas/node-line.ts';
+import { countdownWith, type Note } from '../../canvas/node-status.ts';
+import { LINE, SMALL_TYPE } from '../../parts/sizes.ts';
+import type { Detail } from '../../parts/tile.ts';
+import { certificateTexts, filesTexts, type HeldFiles, type HeldVolume, type Holdings } from '../model/holdings.ts';
+import type { NodeModel } from '../model/model.ts';
+import { type CapacityPlan, planCapacity } from './capacity-layout.ts';
+
+type Unsized = {
+  key: string;
+  h: number;
+} /** Where the words have no room beside the hearts, they stand below them. */ & (
+  | { is: 'missed'; count: number; limit: number; hearts: number; text: string }
+  | { is: 'certificate'; state: NonNullable<Holdings['certificate']>; lines: string[] }
+  | { is: 'detail'; detail: Detail }
+  | { is: 'capacity'; plan: CapacityPlan }
+  | { is: 'cores'; hasWords: boolean }
+  /** A large volume has two lines. Of many, only the icons are shown. */
+  | { is: 'volume'; volume: HeldVolume; isLarge: boolean; name: string; state: string }
+  | { is: 'volumes'; volumes: HeldVolume[] }
+  | { is: 'files'; files: HeldFiles; text: string }
+  | { is: 'plate'; note: Note; text: string }
+);
+
+export type Fixture = Unsized & { w: number };
+
+/** The distance between two fixtures that share a line. */
+export const FIXTURE_GAP = 8;
+/** The width of an icon before a line, and of a large volume. */
+const ICON = { line: 18, large: 38 } as const;
+const HEART = 15;
+const VOLUMES_NAMED = 2;
+
+/** Returns those that fit into `room`, the most important first, and their height. On its side, they share lines. */
+export function fixturesOf(
+  node: NodeModel,
+  room: { w: number; h: number; isSideways: boolean },
+  isRoomy: boolean,
+  measure: Measure,
+): { fixtures: Fixture[]; h: number } {
+  const { w } = room;
+  const { certificate, files } = node.holdings;
+  const [plain, bold] = [rulerOf(measure, SMALL_TYPE, 400), rulerOf(measure, SMALL_TYPE, 600)];
+  const all: Unsized[] = [];
+  if (node.session?.missed) all.push(missedFixture(node, w, room.h >= 2 * LINE, bold));
+  if (certificate) {
+    const wordings = certificateTexts(certificate);
+    const lines = wordings.find((some) => some.every((line) => bold(line) <= w - ICON.line - 8)) ?? [];
+    all.push({ is: 'certificate', key: 'certificate', state: certificate, lines, h: Math.max(1, lines.length) * LINE });
+  }
+  for (const detail of node.details) all.push({ is: 'detail', key: `${detail.icon} ${detail.text}`, detail, h: LINE });
+  if (node.capacity)
+    all.push({ is: 'capacity', key: 'capacity', plan: planCapacity(node.capacity, w, measure), h: 2 * LINE });
+  if (node.mayFillCores) all.push({ is: 'cores', key: 'cores', hasWords: w >= 150, h: LINE });
+  all.push(...volumeFixtures(node.holdings.volumes, w, isRoomy, measure));
+  for (const held of files) {
+    const text = fitting(filesTexts(held), w - ICON.line, plain) ?? '';
+    all.push({ is: 'files', key: `${held.kind} ${held.isGone}`, files: held, text, h: LINE });
+  }
+  for (const note of node.notes.filter(({ kind }) => kind === 'plate')) {
+    // A sentence wraps. A label may lose its key.
+    const lines = note.icon || !note.text.includes(' ') ? 1 : Math.ceil((1.25 * plain(note.text)) / w);
+    const wordings = [note.text, note.text.replace(/^[^=]*=/, '')];
+    const text = lines > 1 ? note.text : fitting(wordings, w - (note.icon ? ICON.line : 0), plain);
+    if (text) all.push({ is: 'plate', key: note.text, note, text, h: lines * LINE });
+  }
+  const fixtures: Fixture[] = [];
+  let [x, top, h] = [w, 0, 0];
+  for (const one of all) {
+    const words = room.isSideways ? wordsOf(one) : null;
+    const own = words === null ? w : Math.min(w, Math.ceil(bold(words)) + ICON.line + 8);
+    const [left, y] = x + own > w ? [0, h] : [x, top];
+    if (y + one.h > room.h) continue;
+    fixtures.push({ ...one, w: own });
+    [x, top, h] = [left + own + FIXTURE_GAP, y, Math.max(h, y + one.h)];
+  }
+  return { fixtures, h };
+}
+
+function missedFixture({ session, notes }: NodeModel, w: number, mayWrap: boolean, ruler: Ruler): Unsized {
+  const { count, limit } = session!.missed!;
+  const isCounting = notes.some(({ countdown }) => countdown === 'down');
+  const texts = isCounting ? [countdownWith('down', TIME), t`Down in ${TIME}`] : [t`${count} missed`];
+  const hearts = Math.min(limit, Math.floor(w / HEART));
+  const beside = fitting(texts, w - hearts * HEART - 5, ruler);
+  const text = beside ?? (mayWrap ? fitting([...texts, ...(isCounting ? [TIME] : [])], w, ruler) : undefined) ?? '';
+  return { is: 'missed', key: 'missed', count, limit, hearts, text, h: LINE * (text && !beside ? 2 : 1) };
+}
+
+/** Returns null for a fixture that needs the whole width. */
+function wordsOf(fixture: Unsized): string | null {
+  if (fixture.h > LINE || fixture.is === 'missed') return null;
+  if (fixture.is === 'volume') return `${fixture.name} ${fixture.state}`;
+  if (fixture.is === 'certificate') return fixture.lines.join('');
+  return fixture.is === 'detail' ? fixture.detail.text : 'text' in fixture ? fixture.text : null;
+}
+
+/** A volume loses its stack's prefix first, then its remark, and then its name. */
+function volumeFixtures(volumes: HeldVolume[], w: number, isRoomy: boolean, measure: Measure): Unsized[] {
+  if (volumes.length > VOLUMES_NAMED) return [{ is: 'volumes', key: 'volumes', volumes, h: LINE }];
+  const [plain, bold] = [rulerOf(measure, SMALL_TYPE, 400), rulerOf(measure, SMALL_TYPE, 600)];
+  const isLarge = isRoomy && volumes.length === 1 && w >= 100;
+  const room = w - ICON[isLarge ? 'large' : 'line'];
+  return volumes.map((volume) => {
+    const names = [volume.name, volume.name.replace(/^[^_]+_(?=.)/, '')];
+    const beside = (text: string): number => (isLarge || !text ? room : room - bold(text) - 4);
+    const state =
+      fitting(volume.states, beside(names[1]!), plain) ?? (volume.isParted ? fitting(volume.states, room, bold) : '');
+    const name = fitting(names, beside(state ?? ''), bold) ?? '';
+    return {
+      is: 'volume',
+      key: `volume ${volume.name}`,
+      volume,
+      isLarge,
+      name,
+      state: state ?? '',
+      h: LINE * (isLarge ? 2 : 1),
+    };
+  });
+}

@@ -1,0 +1,245 @@
+/**
+ * The boxes of the nodes, and the lines between them. They depend only on the stage, the nodes, the networks, the layers shown and the
+ * grouping by zone or partition, so no task can move a node.
+ *
+ * Upright, the nodes are equal columns. From top to bottom come the lane of the arcs, the cards, the networks through their lower
+ * ends, the ports and the clients' line. On its side, the same runs from left to right, and the nodes are equal rows.
+ */
+import { t } from '@lingui/core/macro';
+import type { Drawing } from '../../../../course/format/page-parts.ts';
+import type { Box, Point } from '../../../state/geometry.ts';
+import { clipped, rulerOf } from '../../canvas/fit-words.ts';
+import type { Measure, Polyline } from '../../canvas/geometry.ts';
+import { CARD_FORMS, type CardForm, LINE, SMALL_TYPE } from '../../parts/sizes.ts';
+import { MOST_NODES, type NodeModel, type OverviewModel } from '../model/model.ts';
+
+export interface Space {
+  width: number;
+  height: number;
+  /** Where the Clients box is, seen from the picture. */
+  clients: 'left' | 'below';
+  /** The height that an open list of backends takes at the lower edge. */
+  inset?: number;
+  measure: Measure;
+}
+
+/** All that a frame may depend on. */
+export type Plan = Pick<OverviewModel, 'networks' | 'zones' | 'isLeaderOpen' | 'registry' | 'drawings'> & {
+  nodes: readonly Pick<NodeModel, 'name' | 'island' | 'notes'>[];
+};
+
+export interface Frame {
+  isSideways: boolean;
+  width: number;
+  /** Exceeds the stage only if that is too low for the least that a card needs. */
+  height: number;
+  form: CardForm;
+  boxes: Box[];
+  /** The line for the state of Raft and the tasks without a node. */
+  title: Box;
+  /** The leader's components. */
+  openLeader: Box | null;
+  registry: Box | null;
+  /** The name of each network that has room for one. */
+  names: (Box & { id: string; text: string })[];
+  /** The following count across the nodes: downwards, or to the right if the picture is on its side. The arcs reach up to `arcTop`. */
+  arcTop: number;
+  tasksEnd: number;
+  lanes: ReadonlyMap<string, number>;
+  clientLine: number;
+  /** The way from the Clients box to their line. */
+  clientWay: Polyline;
+}
+
+/** A column that would be narrower than a badge and a button leaves the cluster to the map. */
+const COLUMN = { least: 48, wideFrom: 128, most: 340 } as const;
+const ROW = { least: 28, rowFrom: 64, most: 168 } as const;
+/** The heights of what a layer adds. A zone has a line for its name and its button. */
+export const ADDED = { title: 24, leader: 50, zone: 30, registry: 32 } as const;
+/** The clients' line turns this far from the picture's edge. */
+const EDGE = 8;
+
+/** The lines that a drawing adds to a card or its first task: upright, and on its side, where several things share a line. */
+const DRAWING_LINES: Partial<Record<Drawing, [number, number]>> = {
+  ranking: [2, 0],
+  volume: [2, 1],
+  secret: [1, 0],
+  certificate: [2, 1],
+  image: [1, 1],
+  registry: [2, 1],
+  template: [2, 2],
+  mount: [2, 2],
+  grant: [1, 1],
+  store: [1, 1],
+  trust: [3, 1],
+  token: [3, 1],
+  limit: [1, 1],
+};
+
+/** Returns the height that every card keeps for the drawings that are asked for, and for the nodes' labels. */
+function askedHeight({ drawings, nodes }: Plan, isSideways: boolean): number {
+  const labels = Math.max(0, ...nodes.map(({ notes }) => notes.filter(({ icon }) => icon === 'label').length));
+  const lines = drawings.map((name) => DRAWING_LINES[name]?.[isSideways ? 1 : 0] ?? 0);
+  return LINE * (sum(lines) + (isSideways ? Math.min(1, labels) : labels));
+}
+
+const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
+
+/** Returns null if the cluster needs the map. */
+export function frameOf(plan: Plan, space: Space): Frame | null {
+  if (plan.nodes.length > MOST_NODES) return null;
+  return space.width < 520 || space.height > space.width ? sidewaysFrame(plan, space) : uprightFrame(plan, space);
+}
+
+/** Swaps the axes of a picture on its side, so that one piece of code serves both. It is its own inverse. */
+export function turned<Shape extends Point>({ isSideways }: Pick<Frame, 'isSideways'>, shape: Shape): Shape {
+  if (!isSideways) return shape;
+  return { ...shape, x: shape.y, y: shape.x, ...('w' in shape && 'h' in shape && { w: shape.h, h: shape.w }) };
+}
+
+/** Tells for each node what lies between it and the one before. */
+function bordersOf({ nodes, zones }: Plan): { isWall: boolean; opensZone: boolean; isZoneEdge: boolean }[] {
+  const zoneOf = (index: number): number => zones.findIndex(({ hosts }) => hosts.includes(nodes[index]?.name ?? ''));
+  return nodes.map(({ island }, index) => {
+    const isWall = index > 0 && nodes[index - 1]!.island !== island;
+    const changesZone = zoneOf(index) !== zoneOf(index - 1);
+    return { isWall, opensZone: zoneOf(index) >= 0 && (changesZone || isWall), isZoneEdge: index > 0 && changesZone };
+  });
+}
+
+/** Lines up boxes of one `size` from `start` on, each after its gap. */
+const startsOf = (gaps: readonly number[], start: number, size: number): number[] =>
+  gaps.map((_, index) => start + index * size + sum(gaps.slice(0, index + 1)));
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+
+const lanesOf = ({ networks }: Plan, last: number, pitch: number): Map<string, number> =>
+  new Map(networks.map(({ id }, index) => [id, Math.round(last - (networks.length - 1 - index) * pitch)]));
+
+function uprightFrame(plan: Plan, { width, height: given, clients, inset = 0, measure }: Space): Frame | null {
+  const { nodes, networks } = plan;
+  const count = Math.max(1, nodes.length);
+  const ruler = rulerOf(measure, SMALL_TYPE, 700);
+  const share = width / count;
+  const gap = share >= 160 ? 12 : share >= 90 ? 8 : 4;
+  const gaps = bordersOf(plan).map(({ isWall, isZoneEdge }, index) => {
+    const wall = isWall ? clamp(Math.round(share / 5), 8, 36) : 0;
+    return index === 0 ? 0 : gap + Math.max(wall, isZoneEdge ? 8 : 0);
+  });
+  const right = width - (share >= 90 ? 18 : 8);
+  // The names of the networks get what the columns can spare.
+  const longest = Math.max(ruler('frontend'), ...networks.map(({ label }) => ruler(label)));
+  const spare = right - sum(gaps) - count * COLUMN.least;
+  const left = Math.floor(Math.max(EDGE + 4, Math.min(longest + 26, width / 6, spare)));
+  const w = Math.floor(Math.min(COLUMN.most, (right - left - sum(gaps)) / count));
+  if (w < COLUMN.least) return null;
+
+  const isLow = given < 300;
+  const footer = (plan.zones.length > 0 ? ADDED.zone : 0) + (plan.registry ? ADDED.registry : 0) + inset;
+  const foot = footer + (isLow || footer > 0 ? 26 : 40);
+  const leastCard = CARD_FORMS.narrow.head + 50 + networks.length * 4 + askedHeight(plan, false);
+  const leastLane = plan.isLeaderOpen ? ADDED.leader + 44 : 42;
+  const height = Math.max(given, leastLane + leastCard + foot);
+  const usualLane = clamp(given * 0.23, plan.isLeaderOpen ? leastLane + 24 : given < 260 ? 0 : 78, 150);
+  const top = Math.round(Math.max(leastLane, Math.min(usualLane, height - foot - leastCard)));
+  const bottom = height - foot;
+  const form = w >= COLUMN.wideFrom && bottom - top >= leastCard + 60 ? 'wide' : 'narrow';
+  const inside = bottom - top - CARD_FORMS[form].head - askedHeight(plan, false);
+  const pitch = clamp((inside * 0.4 - 20) / Math.max(1, networks.length - 1), 4, 18);
+  const last = bottom - (inside < 90 ? 15 : 22);
+  const lanes = lanesOf(plan, last, pitch);
+  const clientLine = bottom + (foot - footer > 26 ? 22 : 17);
+  const entry = clients === 'left' ? { x: 0, y: Math.max(clientLine, height - 60) } : { x: EDGE, y: height };
+  const boxes = startsOf(gaps, left, w).map((x) => ({ x, y: top, w, h: bottom - top }));
+  const title = { x: left, y: 0, w: width - 44 - left, h: ADDED.title };
+  return {
+    isSideways: false,
+    width,
+    height,
+    form,
+    boxes,
+    title,
+    openLeader: plan.isLeaderOpen ? { ...title, y: 1, w: Math.min(title.w, 660), h: ADDED.leader - 4 } : null,
+    registry: plan.registry && { x: left, y: height - inset - ADDED.registry, w: right - left, h: ADDED.registry - 4 },
+    names: networks
+      .map(({ id, label }, index) => {
+        const text = clipped([label], left - 20, ruler, 'end');
+        const y = last - (networks.length - 1 - index) * Math.max(pitch, SMALL_TYPE + 1) - 7;
+        return { id, text, x: left - 15 - ruler(text), y, w: ruler(text), h: 14 };
+      })
+      .filter(({ y, text }) => y >= top && text.length > 0),
+    arcTop: plan.isLeaderOpen ? ADDED.leader + 4 : top >= 64 ? ADDED.title + 1 : 4,
+    tasksEnd: Math.min(last + pitch, ...lanes.values()) - (inside < 90 ? 5 : 10),
+    lanes,
+    clientLine,
+    clientWay: [entry, { x: EDGE, y: entry.y }, { x: EDGE, y: clientLine }],
+  };
+}
+
+function sidewaysFrame(plan: Plan, { width, height: given, clients, inset = 0, measure }: Space): Frame {
+  const { nodes, networks } = plan;
+  const count = Math.max(1, nodes.length);
+  const names = namesAbove(plan, width, measure);
+  const title = {
+    x: EDGE,
+    y: 0,
+    w: Math.min(width, ...names.flatMap(({ x, y }) => (y < 14 ? x : []))) - 2 * EDGE,
+    h: ADDED.title,
+  };
+  const below = Math.max(title.h, ...names.map(({ y, h }) => y + h + 2));
+  const top = below + (plan.isLeaderOpen ? ADDED.leader : 0) + 2;
+  const foot = inset + (plan.registry ? ADDED.registry : 0) + (clients === 'left' ? 18 : 6);
+  const gap = (given - top - foot) / count >= ROW.rowFrom + 8 ? 8 : 3;
+  const gaps = bordersOf(plan).map(({ isWall, opensZone, isZoneEdge }, index) => {
+    const zone = opensZone ? ADDED.zone + 2 : isZoneEdge ? 4 : 0;
+    return (index === 0 ? 0 : gap) + zone + (isWall ? 34 : 0);
+  });
+  const asked = askedHeight(plan, true);
+  const least = asked > 0 ? ROW.rowFrom + asked : ROW.least;
+  const h = clamp(Math.floor((given - top - foot - sum(gaps)) / count), least, Math.max(least, ROW.most));
+  const height = Math.max(given, top + sum(gaps) + count * h + foot);
+  const [left, right] = [Math.round(clamp(width / 9, 36, 80)), width - 34];
+  const pitch = clamp(24 / Math.max(1, networks.length - 1), 3, 8);
+  const last = right - 29;
+  const lanes = lanesOf(plan, last, pitch);
+  const clientLine = width - 4;
+  const entry = clients === 'left' ? { x: 0, y: height - 12 } : { x: clientLine, y: height };
+  const across = { x: EDGE, w: width - 2 * EDGE - 4 };
+  return {
+    isSideways: true,
+    width,
+    height,
+    form: h >= ROW.rowFrom ? 'row' : 'slim',
+    boxes: startsOf(gaps, top, h).map((y) => ({ x: left, y, w: right - left, h })),
+    title,
+    openLeader: plan.isLeaderOpen ? { ...across, y: below, h: ADDED.leader - 4 } : null,
+    registry: plan.registry && { ...across, y: height - foot + 6, h: ADDED.registry - 4 },
+    names,
+    arcTop: 3,
+    tasksEnd: Math.min(last + pitch, ...lanes.values()) - 7,
+    lanes,
+    clientLine,
+    clientWay: [entry, { x: clientLine, y: entry.y }],
+  };
+}
+
+/** On its side, the networks are named in the order of their lanes: beside the title if they are short, and else below it. */
+function namesAbove({ networks }: Plan, width: number, measure: Measure): Frame['names'] {
+  const ruler = rulerOf(measure, SMALL_TYPE, 700);
+  // Except on a phone, the Tools button has the corner.
+  const [right, spacing] = [width - (width < 520 ? 12 : 46), 8];
+  const texts = networks.map(({ id, label, isEncrypted }) => {
+    const lock = isEncrypted ? ruler(t`encrypted`) + 20 : 0;
+    const text = clipped([label], right - EDGE - lock, ruler, 'end');
+    return { id, text, w: ruler(text) + lock, h: 14 };
+  });
+  const lines: (typeof texts)[] = [];
+  const widthOf = (line: typeof texts): number => sum(line.map(({ w }) => w + spacing)) - spacing;
+  for (const text of texts)
+    if (lines.length > 0 && widthOf([...lines.at(-1)!, text]) <= right - EDGE) lines.at(-1)!.push(text);
+    else lines.push([text]);
+  const first = widthOf(texts) <= width * 0.48 ? 5 : ADDED.title;
+  return lines.flatMap((line, row) =>
+    line.map((text, index) => ({ ...text, x: right - widthOf(line.slice(index)), y: first + row * 15 })),
+  );
+}

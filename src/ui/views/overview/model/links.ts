@@ -1,0 +1,37 @@
+/** Lists the arcs of the control plane. Two nodes have one, whether it carries Raft, a session or both. */
+import type { OverviewModel } from './model.ts';
+import type { Session } from './sessions.ts';
+
+export interface Link {
+  /** With a session, this is the leader. */
+  from: string;
+  to: string;
+  /** The two are managers that exchange Raft messages, or would. */
+  isRaft: boolean;
+  session: Session['state'] | null;
+  /** Raft's state, if it carries that. */
+  state: Session['state'];
+}
+
+/** Arcs share a trunk, so those that work come last, to be drawn over the others. */
+const BACK_TO_FRONT: readonly Session['state'][] = ['broken', 'seeking', 'open'];
+
+export function linksOf({ raft, nodes, leader }: OverviewModel): Link[] {
+  const links = (raft?.links ?? []).map(({ from, to, broken }): Link => {
+    const ends = to === leader ? { from: to, to: from } : { from, to };
+    return { ...ends, isRaft: true, session: null, state: broken ? 'broken' : 'open' };
+  });
+  for (const { name, session } of nodes) {
+    if (!leader || !session) continue;
+    const shared = links.find(({ from, to }) => from === leader && to === name);
+    if (shared) shared.session = session.state;
+    else links.push({ from: leader, to: name, isRaft: false, session: session.state, state: session.state });
+  }
+  return links.sort((a, b) => BACK_TO_FRONT.indexOf(a.state) - BACK_TO_FRONT.indexOf(b.state));
+}
+
+/** Returns the node that the scheduler has just chosen. Of several, none stands out. */
+export function chosenNode({ nodes }: OverviewModel): string | undefined {
+  const chosen = nodes.filter(({ rank }) => rank?.verdict === 'chosen');
+  return chosen.length === 1 ? chosen[0]!.name : undefined;
+}

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { modelOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
+import { subjectOf } from './subject.ts';
+
+const model = modelOf(testCluster(3, 2, web(5)));
+const refOf = (name) => model.nodes.flatMap(({ tiles }) => tiles).find((tile) => tile.name === name).ref;
+
+test('the halo goes to the tasks that the headline names, or else to its nodes', () => {
+  expect(subjectOf(model, ['web.2', 'runs', 'on', 'node2'])).toEqual([refOf('web.2')]);
+  expect(subjectOf(model, ['node3', 'and', 'node4', 'are', 'off'])).toEqual(['machine:node3', 'machine:node4']);
+});
+
+test('a service, or nearly everything, gets none', () => {
+  expect(subjectOf(model, ['web', 'was', 'scaled'])).toEqual([]);
+  expect(
+    subjectOf(
+      model,
+      model.nodes.map(({ name }) => name),
+    ),
+  ).toEqual([]);
+});

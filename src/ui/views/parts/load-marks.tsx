@@ -1,0 +1,91 @@
+/** How busy a task or a node is. These figures change all the time, so each mark reads its own, and no model has any. */
+import { plural, t } from '@lingui/core/macro';
+import { Cpu } from 'lucide-react';
+import type { JSX } from 'react';
+import { useCluster } from '../../state/cluster-store.ts';
+import type { Box } from '../../state/geometry.ts';
+import { machineNamed } from '../../state/rows.ts';
+import { isFull, LONG_QUEUE, loadOf, loadsOn, percentText, queueText, totalOf } from '../../state/task-loads.ts';
+import { BusyBar } from '../canvas/busy-bar.tsx';
+import { boxStyle } from '../canvas/geometry.ts';
+import { LabelledMark } from './labelled-mark.tsx';
+import { QUEUE } from './sizes.ts';
+import type { Tile } from './tile.ts';
+
+/** The widths of a queue's figure, alone and with its word. */
+const FIGURE = { alone: 22, withWord: 78 } as const;
+/** More cores share one box. */
+const MOST_CORES = 8;
+
+/** Without a figure, the meter lies on the tile's lower edge. */
+export function BusyMeter({ tile, hasFigure }: { tile: Tile; hasFigure?: boolean }): JSX.Element {
+  const busy = useCluster(({ snapshot }) => loadOf(snapshot, tile.container)?.busy ?? 0);
+  if (!hasFigure) return <BusyBar busy={busy} className="absolute inset-x-1 -bottom-px h-[5px]" />;
+  return (
+    <span className="flex grow items-center font-semibold">
+      <BusyBar busy={busy} className="h-2 flex-1" />
+      <span className="w-[2.6em] text-right">{isFull(busy) ? t`full` : percentText(busy)}</span>
+    </span>
+  );
+}
+
+/** One dot for each request that waits, column after column, so that queues compare like bars. Without room, only the figure is shown. */
+export function TaskQueue({ tiles, room }: { tiles: readonly Tile[]; room?: Box }): JSX.Element | null {
+  const waiting = useCluster(({ snapshot }) =>
+    tiles.reduce((sum, { container }) => sum + (loadOf(snapshot, container)?.waiting ?? 0), 0),
+  );
+  if (waiting < (room ? 1 : LONG_QUEUE)) return null;
+  const text = queueText(waiting);
+  const shared = { role: 'img', 'aria-label': text, 'data-queue': waiting };
+  if (!room)
+    return (
+      <span {...shared} className="task-queue-count">
+        {waiting}
+      </span>
+    );
+  const { pitch } = QUEUE;
+  const hasWord = room.w >= FIGURE.withWord + 8 * pitch;
+  const columns = Math.max(1, Math.floor((room.w - (hasWord ? FIGURE.withWord : FIGURE.alone)) / pitch));
+  const rows = Math.floor(room.h / pitch);
+  const dots = Array.from(
+    { length: Math.min(waiting, columns * rows) },
+    (_, at) => `M${(Math.floor(at / rows) + 0.5) * pitch} ${((at % rows) + 0.5) * pitch}h0`,
+  );
+  return (
+    <span {...shared} className="task-queue" data-before={room.x < 0 || undefined} style={boxStyle(room)}>
+      <svg aria-hidden="true" width={Math.ceil(dots.length / rows) * pitch} height={rows * pitch}>
+        <path d={dots.join('')} strokeWidth={pitch - 1.5} />
+      </svg>
+      {waiting >= LONG_QUEUE && <span>{hasWord ? text : waiting}</span>}
+    </span>
+  );
+}
+
+/** A node's cores, which its tasks fill one after the other. */
+export function Cores({ node, hasWords }: { node: string; hasWords: boolean }): JSX.Element {
+  const total = useCluster(({ snapshot }) => machineNamed(snapshot, node)?.cpus ?? 1);
+  const share = useCluster(({ snapshot }) => {
+    const machine = machineNamed(snapshot, node);
+    return machine ? Math.round((20 * totalOf(loadsOn(snapshot, machine), 'cores')) / machine.cpus) / 20 : 0;
+  });
+  const boxes = total > MOST_CORES ? 1 : Math.ceil(total);
+  const cores = plural(total, { one: '# CPU', other: '# CPUs' });
+  const percent = percentText(Math.min(1, share));
+  const label = isFull(share)
+    ? `${t`All CPUs busy`}. ${t`Its tasks use all of its CPUs. Another task here would only share them.`}`
+    : t`${cores}, ${percent} busy`;
+  return (
+    <LabelledMark
+      label={label}
+      data-layer="tasks"
+      data-cores={isFull(share) ? 'full' : share}
+      className="part-line cores"
+    >
+      <Cpu aria-hidden="true" />
+      {[...Array(boxes).keys()].map((core) => (
+        <i key={core} style={{ backgroundSize: `${100 * Math.max(0, Math.min(1, share * boxes - core))}%` }} />
+      ))}
+      {hasWords && <span>{isFull(share) ? t`All CPUs busy` : cores}</span>}
+    </LabelledMark>
+  );
+}

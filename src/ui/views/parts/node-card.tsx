@@ -1,0 +1,90 @@
+/** One node: its role on its edge, its name, one line of status and its power button. A view adds what is inside. */
+import { t } from '@lingui/core/macro';
+import type { ComponentProps, JSX } from 'react';
+import { toggleNodePower } from '../../actions/quick-actions.ts';
+import { PowerButton } from '../canvas/controls/power-button.tsx';
+import { boxStyle } from '../canvas/geometry.ts';
+import { TIME } from '../canvas/node-line.ts';
+import type { CardHead, CardNode } from './card-head.ts';
+import { CountdownText } from './clocks.tsx';
+import { RoleBadge, roleHint } from './role-badge.tsx';
+import { CARD_FORMS } from './sizes.ts';
+import './parts.css';
+
+interface Props extends ComponentProps<'div'> {
+  node: CardNode;
+  head: CardHead;
+  /** `subject` has the halo. */
+  highlight?: 'selected' | 'hovered' | 'related' | 'subject' | undefined;
+  canKill: boolean;
+  /** Makes the badge a button. */
+  badgeButton?: ComponentProps<'button'> | undefined;
+}
+
+export function NodeCard({
+  node,
+  head,
+  highlight,
+  canKill,
+  badgeButton,
+  style,
+  children,
+  ...rest
+}: Props): JSX.Element {
+  const { name, power, line } = node;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a card is not a form, so it is no fieldset.
+    <div
+      {...rest}
+      role="group"
+      aria-label={name}
+      data-ref={`machine:${name}`}
+      data-node={name}
+      data-tone={node.tone}
+      data-form={head.form}
+      data-highlight={highlight}
+      className="node"
+      style={{ ...style, borderRadius: CARD_FORMS[head.form].radius }}
+    >
+      <button
+        type="button"
+        aria-label={`${name}, ${node.role}`}
+        aria-pressed={highlight === 'selected'}
+        data-hint={roleHint(node)}
+        className="node-name"
+        style={{ ...boxStyle(head.name), fontSize: head.type }}
+      >
+        {head.lines.join('\n')}
+      </button>
+      <RoleBadge node={node} button={badgeButton} style={boxStyle(head.badge)} />
+      <div
+        data-layer={line.isOfRaft ? 'managers' : undefined}
+        data-tone={line.tone === 'plain' && node.isManager && line.isOfRaft ? 'accent' : line.tone}
+        data-hint={line.hint === node.role ? roleHint(node) : line.hint}
+        className="node-status"
+        style={boxStyle(head.status)}
+      >
+        {head.statusText.includes(TIME) ? (
+          <CountdownText node={name} countdown="election" text={head.statusText} />
+        ) : (
+          head.statusText
+        )}
+      </div>
+      {canKill && node.tone !== 'laptop' && (
+        <PowerButton
+          data-action
+          isOn={power}
+          size="small"
+          aria-label={power ? t`Kill ${name}` : t`Start ${name}`}
+          tooltip={power ? t`Kill ${name}: cut its power without warning` : t`Start ${name} again`}
+          className="node-power"
+          style={boxStyle(head.power)}
+          onClick={() => toggleNodePower(name)}
+        >
+          {head.hasPowerWord ? (power ? t`Kill` : t`Start`) : undefined}
+        </PowerButton>
+      )}
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,35 @@
+/** The results of a container's latest health checks, on its tile. They appear when one fails, or when a lesson asks for them. */
+import { t } from '@lingui/core/macro';
+import { Check, X } from 'lucide-react';
+import type { JSX } from 'react';
+import type { ProbeResult } from '../../../protocol/snapshot.ts';
+import { useDrawings } from '../../state/drawings.ts';
+
+export function probesText(probes: readonly ProbeResult[]): string {
+  const words = { passed: t`succeeded`, failed: t`failed`, ignored: t`failed in the start period` };
+  const results = probes.map((result) => words[result]).join(', ');
+  return results ? t`Latest health checks: ${results}` : t`No health check has finished yet`;
+}
+
+/** Without room, the marks shrink to a bar along the tile's right edge. */
+export function Probes({ probes, hasRoom }: { probes: readonly ProbeResult[]; hasRoom: boolean }): JSX.Element | null {
+  const isAsked = useDrawings(({ probe }) => probe !== undefined);
+  if (!isAsked && probes.every((result) => result === 'passed')) return null;
+  return (
+    <span
+      role="img"
+      aria-label={probesText(probes)}
+      data-drawing="probe"
+      className={hasRoom ? 'task-probes' : 'task-probe-bar'}
+    >
+      {[...Array(Math.max(1, probes.length)).keys()].map((at) => {
+        const Mark = probes[at] === 'passed' ? Check : X;
+        return (
+          <i key={at} data-result={probes[at]}>
+            {hasRoom && probes[at] && <Mark strokeWidth={4} />}
+          </i>
+        );
+      })}
+    </span>
+  );
+}

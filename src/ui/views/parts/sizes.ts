@@ -1,0 +1,33 @@
+/** The one table of the parts' sizes, in pixels. The layout computes with it, and the elements and the map draw with it. */
+
+/** No text in the picture is smaller. */
+export const SMALL_TYPE = 13;
+/** The height of a line of that type. */
+export const LINE = 17;
+/** The side of the smallest target, such as a task's kill button. */
+export const TARGET = 24;
+
+/** A task has two lines, one line, or only a square. */
+export const TILE_SIZES = {
+  large: { height: 42, gap: 4, radius: 10, inset: 6, icon: 24, spacing: 6, type: 15 },
+  line: { height: 26, gap: 3, radius: 8, inset: 3, icon: 20, spacing: 4, type: SMALL_TYPE },
+  square: { height: TARGET, gap: 3, radius: 7, inset: 0, icon: TARGET, spacing: 0, type: SMALL_TYPE },
+} as const;
+export type TileSize = keyof typeof TILE_SIZES;
+
+/** The width of the marks of a task's latest health checks. */
+export const PROBES_WIDTH = 44;
+/** The requests that wait for a task are dots at this distance. They take this much height below it, or else width before it. */
+export const QUEUE = { least: 14, most: 42, leastWidth: 44, pitch: 7 } as const;
+
+/**
+ * A card is `wide` or `narrow` in a row of nodes. On its side it is a `row`, or `slim`, with its tasks beside its name.
+ * `badge` is the diameter of the role on its edge, and `head` the height of its name and status.
+ */
+export const CARD_FORMS = {
+  wide: { radius: 14, padding: 10, badge: 36, type: 18, head: 64 },
+  narrow: { radius: 12, padding: 5, badge: 28, type: 15, head: 56 },
+  row: { radius: 12, padding: 6, badge: 30, type: 16, head: 28 },
+  slim: { radius: 10, padding: 4, badge: 26, type: SMALL_TYPE, head: 32 },
+} as const;
+export type CardForm = keyof typeof CARD_FORMS;

@@ -1,0 +1,95 @@
+/** One task or container: its icon, its name, its state and the button that kills it. */
+
+import { t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import type { ComponentProps, JSX } from 'react';
+import { killContainer, killTask } from '../../actions/quick-actions.ts';
+import { Tooltip } from '../../components/tooltip.tsx';
+import type { Box } from '../../state/geometry.ts';
+import { heldText } from '../../state/held-data.ts';
+import { splitRef } from '../../state/rows.ts';
+import { DetailLines } from './detail-lines.tsx';
+import { BusyMeter, TaskQueue } from './load-marks.tsx';
+import { Probes, probesText } from './probes.tsx';
+import { TaskIcon } from './task-icon.tsx';
+import { useTaskStyle } from './task-style.ts';
+import type { Tile } from './tile.ts';
+import type { TileFace } from './tile-face.ts';
+
+interface Props extends Omit<ComponentProps<'div'>, 'ref'> {
+  tile: Tile;
+  face: TileFace;
+  /** The room for the requests that wait, from its corner. */
+  queue?: Box | undefined;
+  /** `subject` has the halo. */
+  highlight?: 'selected' | 'hovered' | 'related' | 'subject' | undefined;
+  canKill: boolean;
+}
+
+export function TaskTile({ tile, face, queue, highlight, canKill, style, ...rest }: Props): JSX.Element {
+  const { name, look, details, probes } = tile;
+  const { size, lines, state } = face;
+  const description = `${name}, ${tile.states[0]}`;
+  const facts = [...(tile.holds ? [heldText(tile.holds)] : []), ...tile.facts, ...(probes ? [probesText(probes)] : [])];
+  return (
+    <div
+      {...rest}
+      data-ref={tile.ref}
+      data-tile
+      data-size={size}
+      data-layer="tasks"
+      data-look={look}
+      data-generation={tile.generation}
+      data-outdated={tile.outdated || undefined}
+      data-highlight={highlight}
+      className="task"
+      style={{ ...style, ...useTaskStyle(tile, size) }}
+    >
+      <Tooltip content={[description, ...facts].join(' · ')}>
+        <button type="button" aria-label={description} aria-pressed={highlight === 'selected'} className="task-face">
+          {face.icon && <TaskIcon kind={tile.kind} state={face.icon === 'state' ? look : undefined} />}
+          {lines.length > 0 && (
+            <span className="task-words" data-wraps={lines.length > 1 || undefined}>
+              <b style={{ fontSize: face.type }}>{lines.join('\n')}</b>
+              <span>
+                {state && <span className="task-state">{state}</span>}
+                {face.hasMeterRoom && <BusyMeter tile={tile} hasFigure />}
+                {probes && face.hasProbeRoom && <Probes probes={probes} hasRoom />}
+              </span>
+            </span>
+          )}
+        </button>
+      </Tooltip>
+      {canKill && tile.canBeKilled && (
+        <Tooltip content={t`Kill ${name}`}>
+          <button
+            type="button"
+            data-action
+            data-control="faults"
+            aria-label={t`Kill ${name}`}
+            className="task-kill"
+            onClick={(event) => kill(tile, event.currentTarget)}
+          >
+            <X aria-hidden="true" strokeWidth={2.2} />
+          </button>
+        </Tooltip>
+      )}
+      {details && (
+        <div className="task-details">
+          <DetailLines details={details} />
+        </div>
+      )}
+      {tile.load && !face.hasMeterRoom && <BusyMeter tile={tile} />}
+      {tile.load === 'server' && size !== 'square' && <TaskQueue tiles={[tile]} room={queue} />}
+      {probes && !face.hasProbeRoom && <Probes probes={probes} hasRoom={false} />}
+    </div>
+  );
+}
+
+function kill({ ref }: Tile, button: HTMLElement): void {
+  // The button goes with the container, so a keyboard user's focus moves to the tile.
+  if (button.matches(':focus-visible')) button.parentElement?.querySelector('button')?.focus();
+  const { kind, id } = splitRef(ref);
+  if (kind === 'task') killTask(id);
+  else killContainer(id);
+}

@@ -1,0 +1,111 @@
+/** Decides what a tile of a given size and width shows. The name comes first, then a state that is unusual, and then the icon. */
+import { t } from '@lingui/core/macro';
+import { heldText } from '../../state/held-data.ts';
+import { fitting, rulerOf } from '../canvas/fit-words.ts';
+import type { Measure } from '../canvas/geometry.ts';
+import { wordsOf, wrapName } from '../canvas/short-names.ts';
+import { PROBES_WIDTH, SMALL_TYPE, TARGET, TILE_SIZES, type TileSize } from './sizes.ts';
+import type { Tile } from './tile.ts';
+
+export interface TileFace {
+  size: TileSize;
+  /** The name, line by line, and the size of its type. */
+  lines: string[];
+  type: number;
+  /** `state`: the icon stands for a state whose word has no room. */
+  icon: 'kind' | 'state' | null;
+  /** Empty if it needs no word, or none fits. */
+  state: string;
+  /** The marks of its health checks, or the meter of its load, have room beside the state. */
+  hasProbeRoom?: boolean;
+  hasMeterRoom?: boolean;
+}
+
+const END_INSET = 5;
+const METER_WIDTH = 64;
+
+export const squareFace = ({ initial }: Tile): TileFace => ({
+  size: 'square',
+  lines: initial ? [initial] : [],
+  type: SMALL_TYPE,
+  icon: initial ? null : 'kind',
+  state: '',
+});
+
+export const squareWidth = ({ initial }: Tile, measure: Measure): number =>
+  Math.max(TARGET, Math.ceil(measure(initial, SMALL_TYPE, 700)) + 3);
+
+/** Returns the width at which a tile of one line shows its icon and its name. */
+export function lineWidth({ label }: Pick<Tile, 'label'>, measure: Measure): number {
+  const { inset, icon, spacing } = TILE_SIZES.line;
+  return Math.ceil(inset + icon + spacing + measure(label, SMALL_TYPE, 700) + END_INSET + 1);
+}
+
+/** Returns null if the name does not fit. `hasButton`: the tile keeps room for a kill button, whether or not it has one now. */
+export function tileFace(
+  tile: Tile,
+  size: Exclude<TileSize, 'square'>,
+  width: number,
+  measure: Measure,
+  hasButton = true,
+): TileFace | null {
+  const { inset, icon, spacing, type } = TILE_SIZES[size];
+  const roomOf = (hasIcon: boolean, hasEnd: boolean): number =>
+    width - (hasIcon ? inset + icon + spacing : END_INSET + 1) - (hasEnd ? TARGET - 2 : END_INSET);
+  const faces = [true, false].flatMap((hasIcon): TileFace | [] => {
+    const name = nameIn(tile.label, roomOf(hasIcon, hasButton), size === 'large' ? type : null, measure);
+    if (!name) return [];
+    const beside = size === 'line' ? measure(`${tile.label} · `, SMALL_TYPE, 700) : 0;
+    const room = roomOf(hasIcon, hasButton && tile.canBeKilled) - beside;
+    return { size, ...name, icon: hasIcon ? 'kind' : null, ...secondPart(tile, size, room, measure) };
+  });
+  const needsWord = tile.look !== 'running' || tile.version !== undefined;
+  const lossOf = ({ lines, state }: TileFace): number => lines.length + (needsWord && !state ? 2 : 0);
+  const [best] = faces.sort((a, b) => lossOf(a) - lossOf(b));
+  return best?.icon && tile.look !== 'running' && !best.state ? { ...best, icon: 'state' } : (best ?? null);
+}
+
+/** Only a large tile has a `largest` type, and room for a second line of its name. */
+function nameIn(
+  label: string,
+  room: number,
+  largest: number | null,
+  measure: Measure,
+): Pick<TileFace, 'lines' | 'type'> | null {
+  const type = [largest ?? SMALL_TYPE, SMALL_TYPE].find((one) => measure(label, one, 700) <= room);
+  if (type) return { lines: [label], type };
+  const fits = (line: string): boolean => measure(line, SMALL_TYPE, 700) <= room;
+  const lines = largest && wordsOf(label).every(fits) ? wrapName(label, fits) : [];
+  return lines.length === 2 ? { lines, type: SMALL_TYPE } : null;
+}
+
+function secondPart(
+  tile: Tile,
+  size: TileSize,
+  room: number,
+  measure: Measure,
+): Pick<TileFace, 'state' | 'hasProbeRoom' | 'hasMeterRoom'> {
+  const isSteady = tile.look === 'running' && !tile.version && !tile.holds;
+  const hasFailedProbe = tile.probes?.some((result) => result !== 'passed');
+  if (tile.load && size === 'large' && isSteady && !hasFailedProbe && room >= METER_WIDTH)
+    return { state: '', hasMeterRoom: true };
+  const stateIn = (width: number): string => fitting(statesOf(tile), width, rulerOf(measure, SMALL_TYPE, 600)) ?? '';
+  const besideProbes = stateIn(room - PROBES_WIDTH);
+  const hasProbeRoom = tile.probes !== undefined && room >= PROBES_WIDTH && (isSteady || besideProbes !== '');
+  return { state: hasProbeRoom ? besideProbes : stateIn(room), hasProbeRoom };
+}
+
+/** Returns the wordings of a tile's state, longest first. */
+function statesOf({ look, states: all, isPlain, version, generation, holds, image }: Tile): string[] {
+  // A replacement says that it is new, because a task never moves.
+  const states = !isPlain ? all : generation === 'new' ? [t`new`] : [];
+  if (look !== 'running') {
+    // A task may have failed by its image's name, and not by its tag.
+    const versions = !version ? [] : look === 'failed' ? [image, image.replace(/^.*:/, ':'), version] : [version];
+    return [...versions.flatMap((one) => states.map((state) => `${one} · ${state}`)), ...states];
+  }
+  const held = holds ? [heldText(holds)] : [];
+  const both = held.flatMap((data) => states.map((state) => `${state}, ${data}`));
+  // A store's contents say more than that it runs, but less than its version during an update.
+  return version ? [...held.map((data) => `${version}, ${data}`), version] : [...both, ...held, ...states];
+}

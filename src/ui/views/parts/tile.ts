@@ -1,0 +1,170 @@
+/** Describes a task or a container as the tile that every view draws. */
+
+import { t } from '@lingui/core/macro';
+import { liveContainer } from '../../../diagnosis/facts/actual-state.ts';
+import { type ImageKind, imageKind } from '../../../images/kinds/image-kind.ts';
+import { memoized } from '../../../lib/memoized.ts';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { ContainerView, MachineView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import { hasSlot } from '../../../protocol/task-slot.ts';
+import { NO_SERVICE } from '../../look/identity.ts';
+import { openHostPorts, portText } from '../../state/host-ports.ts';
+import { taskName } from '../../state/rows.ts';
+import { containerCondition, type TaskCondition } from '../canvas/task-condition.ts';
+import { isUnplaceable } from '../canvas/task-states.ts';
+
+/** A line that a drawing adds to a tile or a card. */
+export interface Detail {
+  icon?: 'image' | 'key' | 'volume' | 'lock' | 'ban' | 'signature';
+  text: string;
+}
+
+export interface Tile extends TaskCondition {
+  ref: ObjectRef;
+  /** `web.3`, without its stack's prefix. */
+  label: string;
+  /** Unique on the page: a global service's task is `agent on node1`. */
+  name: string;
+  /** The slot's number, which a square shows. Empty if its icon says more. */
+  initial: string;
+  serviceId: string | null;
+  hueIndex: number;
+  kind: ImageKind;
+  /** During an update, the shortest name of its version. */
+  version?: string;
+  /** Without its registry and namespace. */
+  image: string;
+  /** Image, error and other facts for the tooltip. */
+  facts: string[];
+  /** It runs an image other than the one its service now specifies. */
+  outdated: boolean;
+  /** The scheduler has found no node for it. */
+  unplaceable: boolean;
+  /** It waits at the leader, although it has a node. */
+  isAssigned?: true;
+  container: string | null;
+  /** Ids of the overlay networks that its container is attached to. */
+  networks: readonly string[];
+  canBeKilled: boolean;
+  /** Two tiles have its name, because one task has replaced the other. */
+  generation?: 'old' | 'new';
+  /** Its latest health checks, while it runs or if they have ended it. */
+  probes?: ContainerView['probes'];
+  /** The data of a database or a queue, while it runs. */
+  holds?: ContainerView['holds'];
+  details?: Detail[];
+  /** Set if it has a CPU cost. A worker's items wait elsewhere, so it has no queue. */
+  load?: 'server' | 'worker';
+}
+
+/** The colour and label that all tiles of a service share. */
+export type ServiceLook = Pick<Tile, 'hueIndex' | 'label'>;
+
+export interface TaskContext {
+  condition: TaskCondition;
+  service: ServiceView | undefined;
+  /** The service's short name. */
+  serviceLabel: string;
+  machine: MachineView | undefined;
+  /** The managers have marked the task's node as Down. */
+  nodeIsDown: boolean;
+  /** The service's tasks differ in their images, so each names its own. */
+  showsImage: boolean;
+  /** Id of the ingress network. */
+  ingress: string | undefined;
+  networksOf(container: string): readonly string[];
+}
+
+export const kindOf: (image: string) => ImageKind = memoized(imageKind);
+
+export function taskTile(task: TaskView, context: TaskContext): Tile {
+  const { condition, service, serviceLabel, machine, showsImage } = context;
+  const container = machine?.containers.find(({ taskId }) => taskId === task.id);
+  const runs = container !== undefined && container === liveContainer(task, machine);
+  const ports = context.nodeIsDown ? '' : openHostPorts(task, machine).map(portText).join(', ');
+  const outdated = service !== undefined && task.image !== service.image;
+  return {
+    ref: `task:${task.id}`,
+    label: task.slot > 0 || !serviceLabel ? taskName({ ...task, serviceName: serviceLabel }) : serviceLabel,
+    name: taskName(task),
+    initial: hasSlot(task) && (service?.desired !== 1 || task.slot > 1) ? String(task.slot) : '',
+    serviceId: task.serviceId,
+    hueIndex: service?.hueIndex ?? NO_SERVICE,
+    kind: kindOf(task.image),
+    ...(showsImage && condition.look === 'running' ? { look: 'running', states: imageNames(task.image) } : condition),
+    image: shortImage(task.image),
+    facts: [task.image, ports && t`Host ports: ${ports}`, task.err, condition.belief ?? ''].filter(Boolean),
+    outdated,
+    ...(showsImage && machine && { version: versionOf(task.image, outdated) }),
+    unplaceable: isUnplaceable(task),
+    container: container?.id ?? null,
+    networks: runs ? context.networksOf(container.id) : reportedNetworks(task, context),
+    canBeKilled: runs,
+    probes: probesOf(container, runs),
+    ...(runs && container.holds && { holds: container.holds }),
+  };
+}
+
+const probesOf = (container: ContainerView | undefined, runs: boolean): Tile['probes'] =>
+  runs || container?.probes?.at(-1) === 'failed' ? container?.probes : undefined;
+
+/** A watched swarm does not show its containers, so a running task's networks follow from its service. */
+function reportedNetworks(task: TaskView, { machine, service, nodeIsDown, ingress }: TaskContext): string[] {
+  if (machine?.known !== 'node' || task.state !== 'running' || nodeIsDown || !service) return [];
+  const usesMesh = ingress !== undefined && service.ports.some(({ mode }) => mode === 'ingress');
+  return [...(service.networks ?? []).map(({ id }) => id), ...(usesMesh ? [ingress] : [])];
+}
+
+export const shortImage = (image: string): string => image.slice(image.lastIndexOf('/') + 1);
+
+/** `registry/shop/api:2.1` becomes `api:2.1`, then `2.1`. */
+function imageNames(image: string): string[] {
+  const name = shortImage(image);
+  return [name, name.slice(name.indexOf(':') + 1)];
+}
+
+const LONGEST_VERSION = 6;
+
+/** A tag without a number, such as `latest`, may be that of both images. */
+function versionOf(image: string, isOutdated: boolean): string {
+  const tag = imageNames(image).at(-1)!;
+  return tag.length <= LONGEST_VERSION && /\d/.test(tag) ? tag : isOutdated ? t`old` : t`new`;
+}
+
+/**
+ * Returns the tile of a container that no known task accounts for: one started by `docker run` or Compose, or a task's container while no
+ * manager is left to describe the task. `lookOf` recalls a service by its name.
+ */
+export function containerTile(
+  container: ContainerView,
+  machine: MachineView,
+  networksOf: TaskContext['networksOf'],
+  lookOf: (service: string) => ServiceLook | undefined,
+): Tile {
+  const { id, compose, taskId } = container;
+  const [, service, slot = ''] = (taskId !== null && /^(.+)\.([^.]+)\.[^.]+$/.exec(container.name)) || [];
+  const known = service ? lookOf(service) : undefined;
+  const initial = /^\d+$/.test(slot) ? slot : '';
+  const withSlot = (prefix: string): string => (initial ? `${prefix}.${initial}` : prefix);
+  const name = service ? withSlot(service) : compose ? `${compose.service}-${compose.number}` : container.name;
+  const runs = machine.power && (container.state === 'running' || container.state === 'paused');
+  return {
+    ref: `container:${id}`,
+    label: known ? withSlot(known.label) : name,
+    name,
+    initial,
+    serviceId: null,
+    hueIndex: known?.hueIndex ?? NO_SERVICE,
+    kind: kindOf(container.image),
+    ...containerCondition(container, machine),
+    image: shortImage(container.image),
+    facts: [container.image, ...(taskId === null ? [t`A standalone container: the swarm does not manage it.`] : [])],
+    outdated: false,
+    unplaceable: false,
+    container: id,
+    networks: runs ? networksOf(id) : [],
+    canBeKilled: runs,
+    probes: probesOf(container, runs),
+    ...(runs && container.holds && { holds: container.holds }),
+  };
+}
