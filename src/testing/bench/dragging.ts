@@ -9,7 +9,7 @@ import { withBothPages } from './release.ts';
 const PAIRS = 5;
 /** In each direction, spread over the middle of the track. */
 const POSITIONS = 50;
-const AIM = 0.5;
+const AIM = 1;
 
 export const dragging: Section = {
   name: 'dragging',

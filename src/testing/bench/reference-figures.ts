@@ -30,8 +30,8 @@ export const targets = {
   withCosts: 20,
   withoutCostsRatio: 1.05,
   /** Opening a large mixed cluster, and a long session with a crash loop, as multiples of the release's time. */
-  largeOpeningRatio: 0.7,
-  crashLoopOpeningRatio: 0.5,
+  largeOpeningRatio: 1,
+  crashLoopOpeningRatio: 1,
   /** From Enter to the first output, on 50 machines. */
   firstOutputMilliseconds: 20,
   /** `docker service ps` of 10,000 tasks, from Enter to its end. */

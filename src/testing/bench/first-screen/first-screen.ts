@@ -56,7 +56,7 @@ async function loading(chrome: Browser, today: SlowServer, earlier: SlowServer |
   };
   const sent = now.map(({ sentBy, killed }) => sentBy(killed));
   return [
-    ...compared('first picture', 'picture'),
+    ...compared('first picture', 'picture', 1),
     ...compared('Kill the leader has taken effect', 'killed', 1),
     row('  downloaded by then, compressed', 'KB', sent.map(kilobytes), {
       beside: `${largest(sent[0]!)}; ${references.bytes}`,

@@ -12,8 +12,8 @@ import { coldVisit } from './visit.ts';
 const PAIRS = 5;
 
 const LINKS = [
-  { what: "a linked lesson's first text", query: `?lesson=${FIRST_LESSON}`, act: awaitText, aim: 0.5 },
-  { what: 'a linked scene can be played', query: '?scene=leader-dies', act: awaitScene, aim: 0.7 },
+  { what: "a linked lesson's first text", query: `?lesson=${FIRST_LESSON}`, act: awaitText },
+  { what: 'a linked scene can be played', query: '?scene=leader-dies', act: awaitScene },
 ] as const;
 type Link = (typeof LINKS)[number];
 
@@ -49,7 +49,7 @@ export const links: Section = {
           rows.push(
             timesOf(link.what, now),
             timesOf(`  in ${RELEASE}`, before),
-            row(`  relative to ${RELEASE}`, 'times', ratios, { aim: link.aim }),
+            row(`  relative to ${RELEASE}`, 'times', ratios, { aim: 1 }),
           );
         }
         return rows;

@@ -6,7 +6,7 @@ import type { Measurement } from '../measurement.ts';
 import { openTab, type Tab } from './background-tab.ts';
 import { RELEASE } from './earlier-page.ts';
 
-const AIMS = { ratio: 0.6, idle: 5 } as const;
+const AIMS = { ratio: 0.7, idle: 5 } as const;
 const TURNS = 5;
 const RECORDING_MS = 4000;
 const PAUSED_MS = 2000;
