@@ -3,6 +3,7 @@
  * code produces a scalable, editable image.
  */
 import { escapeHtml } from '../../../../lib/escape-html.ts';
+import type { IconPath } from '../../../views/overview/map/icons.tsx';
 
 export class SvgContext {
   fillStyle = '#000';
@@ -14,6 +15,8 @@ export class SvgContext {
   #dash: readonly number[] = [];
   #marks: string[] = [];
   #path = '';
+  #transform = '';
+  readonly #saved: (() => void)[] = [];
 
   /** Returns the elements that have been drawn. */
   markup(): string {
@@ -22,6 +25,27 @@ export class SvgContext {
 
   /** An SVG has no pixel density to scale for. */
   setTransform(): void {}
+
+  save(): void {
+    const { strokeStyle, lineWidth } = this;
+    const transform = this.#transform;
+    this.#saved.push(() => {
+      Object.assign(this, { strokeStyle, lineWidth });
+      this.#transform = transform;
+    });
+  }
+
+  restore(): void {
+    this.#saved.pop()?.();
+  }
+
+  translate(x: number, y: number): void {
+    this.#transform += `translate(${this.#at(x, y)})`;
+  }
+
+  scale(x: number, y: number): void {
+    this.#transform += `scale(${this.#at(x, y)})`;
+  }
 
   setLineDash(dash: readonly number[]): void {
     this.#dash = [...dash];
@@ -66,8 +90,10 @@ export class SvgContext {
     this.#mark(`<path d="${this.#path}" fill="${this.fillStyle}"`);
   }
 
-  stroke(): void {
-    this.#mark(`<path d="${this.#path}" fill="none" ${this.#line()}`);
+  /** Only an icon is transformed. */
+  stroke(icon?: IconPath): void {
+    const asIcon = icon ? ` transform="${this.#transform}" stroke-linecap="round" stroke-linejoin="round"` : '';
+    this.#mark(`<path d="${icon?.d ?? this.#path}" fill="none" ${this.#line()}${asIcon}`);
   }
 
   fillRect(x: number, y: number, w: number, h: number): void {

@@ -18,18 +18,28 @@ export const ICON_SHEET: JSX.Element = (
   </div>
 );
 
-const paths = new Map<IconName, Path2D>();
+/** It keeps its outline as text, which an SVG export needs. */
+export type IconPath = Path2D & { d: string };
 
-function trace(name: IconName): Path2D {
-  const path = new Path2D(name in symbolPaths ? symbolPaths[name as NodeCondition] : '');
-  for (const shape of document.querySelectorAll(`[data-map-icon="${name}"] > *`)) {
-    const own = new Path2D(shape.getAttribute('d') ?? '');
-    const of = (attribute: string): number => Number(shape.getAttribute(attribute) ?? shape.getAttribute('r'));
-    if (shape.tagName === 'rect') own.roundRect(of('x'), of('y'), of('width'), of('height'), of('rx'));
-    if (shape.hasAttribute('cx')) own.ellipse(of('cx'), of('cy'), of('rx'), of('ry'), 0, 0, 2 * Math.PI);
-    if (shape.tagName === 'line') own.addPath(new Path2D(`M${of('x1')} ${of('y1')}L${of('x2')} ${of('y2')}`));
-    path.addPath(own);
-  }
+const paths = new Map<IconName, IconPath>();
+
+function outlineOf(shape: Element): string {
+  const of = (attribute: string): number => Number(shape.getAttribute(attribute) ?? shape.getAttribute('r'));
+  const [rx, ry] = [of('rx'), of('ry')];
+  if (shape.tagName === 'line') return `M${of('x1')} ${of('y1')}L${of('x2')} ${of('y2')}`;
+  if (shape.hasAttribute('cx'))
+    return `M${of('cx') - rx} ${of('cy')}a${rx} ${ry} 0 0 0 ${2 * rx} 0a${rx} ${ry} 0 0 0 ${-2 * rx} 0`;
+  // A path may begin with a relative move.
+  if (shape.tagName !== 'rect') return `M0 0${shape.getAttribute('d') ?? ''}`;
+  const [w, h] = [of('width') - 2 * rx, of('height') - 2 * rx];
+  const turn = (x: number, y: number): string => `a${rx} ${rx} 0 0 1 ${x} ${y}`;
+  return `M${of('x') + rx} ${of('y')}h${w}${turn(rx, rx)}v${h}${turn(-rx, rx)}h${-w}${turn(-rx, -rx)}v${-h}${turn(rx, -rx)}`;
+}
+
+function trace(name: IconName): IconPath {
+  const shapes = [...document.querySelectorAll(`[data-map-icon="${name}"] > *`)];
+  const d = name in symbolPaths ? symbolPaths[name as NodeCondition] : shapes.map(outlineOf).join('');
+  const path = Object.assign(new Path2D(d), { d });
   paths.set(name, path);
   return path;
 }
