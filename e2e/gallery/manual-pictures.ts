@@ -65,6 +65,7 @@ if (isWanted('vote'))
     // The playhead's slider covers the steps, and takes the click.
     await swarm.timeBar.getByTitle('To db.1').click({ force: true });
     await swarm.caption.getByText('worker.1 writes to db.1.').waitFor();
+    await swarm.timeBar.getByRole('slider', { name: 'Playhead' }).blur();
     await swarm.page.mouse.move(0, 0);
     await swarm.painted();
     save('vote.png', await swarm.page.screenshot({ animations: 'disabled' }));
