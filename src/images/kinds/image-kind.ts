@@ -1,4 +1,4 @@
-/** What kind of program an image holds, which chooses the icon of its tasks. The page reads it too, so it imports nothing. */
+/** Classifies an image by its program, which determines the icon of its tasks. The page reads it too, so it imports nothing. */
 
 /** For each kind, the words by which a repository's name or a tag tells it. The first kind that has a word wins. */
 const WORDS = {

@@ -1,4 +1,4 @@
-/** What the caption speaks of. The picture gives that its halo, so the two can never disagree. */
+/** The caption's subject. The picture highlights it, so the two always agree. */
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 

@@ -63,7 +63,7 @@ function freePlaces(
   const sidebar = [...stage.querySelectorAll('section[data-layer]')]
     .filter((card) => getComputedStyle(card).visibility === 'visible')
     .map(measure);
-  // What must stay in sight, the most important first.
+  // The parts that must stay in sight, the most important first.
   const ranks: Span[][] = [
     neighbours,
     boxesOf(subjects),

@@ -24,7 +24,7 @@ import { TASK_LOOKS } from '../../views/parts/task-looks.ts';
 interface Status {
   status: string;
   remark?: string;
-  /** What the managers believe, if that differs from the truth and the status does not say it. */
+  /** The managers' view, if it differs from the actual state and the status does not mention it. */
   belief?: string | undefined;
   isFailing: boolean;
   /** Set for a task. */

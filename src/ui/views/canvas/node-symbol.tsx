@@ -25,7 +25,7 @@ export function NodeSymbol({ condition }: { condition: NodeCondition }): JSX.Ele
   );
 }
 
-/** What the managers believe. It is shown only while that differs from the truth. */
+/** The managers' view. It is shown only while it differs from the actual state. */
 export function BeliefLabel({ text, hint }: { text: string; hint?: string }): JSX.Element {
   return (
     <Tag tone="accent" data-hint={hint}>

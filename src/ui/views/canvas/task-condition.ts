@@ -33,7 +33,7 @@ export interface TaskCondition {
   states: string[];
   /** It simply runs, which needs no word. */
   isPlain?: boolean;
-  /** What the managers believe, as a sentence. Absent while they are right. */
+  /** The managers' view, as a sentence. Absent while it matches the actual state. */
   belief?: string;
 }
 

@@ -530,7 +530,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
   );
 }
 
-/** What is wrong with a task says more than the request's answer, and that more than the story. */
+/** A task's fault takes priority over the response, and the response over the story. */
 function noteOf({ isGone, condition, news, guest }: DiagramTask, hasAnswered: boolean): string {
   const { look } = condition;
   if (isGone || hasStopped(condition)) return t`not running`;

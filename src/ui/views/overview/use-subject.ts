@@ -7,7 +7,7 @@ import { subjectOf } from './model/subject.ts';
 import type { ModelState } from './model/use-model.ts';
 
 export interface Subject {
-  /** What has the halo. */
+  /** The objects that are highlighted as the caption's subject. */
   refs: readonly ObjectRef[];
   /** The caption is about something in particular, or about a problem, so the labels of steady traffic wait. */
   isUrgent: boolean;

@@ -21,7 +21,7 @@ import './cards.css';
 
 interface Shared {
   canKill: boolean;
-  /** What has the halo. */
+  /** The objects that are highlighted as the caption's subject. */
   subject: readonly ObjectRef[];
 }
 

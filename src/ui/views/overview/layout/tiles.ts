@@ -138,7 +138,7 @@ export function compactTiles(
     const whole = squares.find(({ length }) => length === tiles.length);
     if (whole) return whole;
   }
-  // What is wrong comes first, so that it is the last to disappear in a sum.
+  // Tasks that are not running come first, so that they are the last to be merged into a count.
   const groups = [...groupBy(tiles, (tile) => (isKept(tile) ? tile.ref : groupOf(tile))).values()].sort(
     ([a], [b]) =>
       Number(isKept(b!)) - Number(isKept(a!)) || Number(a!.look === 'running') - Number(b!.look === 'running'),
