@@ -19,9 +19,10 @@ import { findingOf, ranked, runRules } from './find.ts';
 import { earlyCallOf } from './findings/early-calls.ts';
 import { Found } from './findings/rule.ts';
 import { severalSwarms } from './findings/several-swarms/rule.ts';
+import { surprisesOf } from './surprises/surprises.ts';
 import { type RequestCounter, type Told, tell } from './tell.ts';
 
-export interface Verdict extends Told, Pick<Snapshot, 'earlyCalls' | 'lastAction'> {
+export interface Verdict extends Told, Pick<Snapshot, 'earlyCalls' | 'lastAction' | 'surprises'> {
   /** Most important first. */
   findings: readonly Finding[];
 }
@@ -77,6 +78,7 @@ export class Diagnosis {
     this.#verdict = {
       findings: keepRows(known.findings, findings, ({ id }) => id),
       earlyCalls: keepRows(known.earlyCalls ?? [], earlyCalls, ({ connection }) => connection),
+      surprises: keepRows(known.surprises ?? [], surprisesOf(situation, found), ({ id }) => id),
       story: keep(known.story, story),
       pacing,
       lastAction: history.actions.after(history.quietUpTo),

@@ -49,6 +49,7 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     ...(delta.followed !== undefined && { followed: delta.followed }),
     ...(delta.typedRequest !== undefined && { typedRequest: delta.typedRequest }),
     ...(delta.findings && { findings: delta.findings }),
+    ...(delta.surprises && { surprises: delta.surprises }),
     ...(delta.earlyCalls && { earlyCalls: delta.earlyCalls }),
     ...(delta.commands && { commands: delta.commands }),
     ...(delta.raftHold !== undefined && { raftHold: delta.raftHold }),

@@ -19,6 +19,7 @@ import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { RequestStory, TypedRequest } from './request-story.ts';
 import type { StaleCause } from './stale-cause.ts';
 import type { StoryView } from './story.ts';
+import type { Surprise } from './surprise.ts';
 import type { Backlog, TaskLoad } from './task-load.ts';
 import type { VisitorsView } from './visitors.ts';
 
@@ -581,6 +582,8 @@ export interface Snapshot {
   typedRequest?: TypedRequest | null;
   /** The current findings, most important first. Added together with `story`. */
   findings?: readonly Finding[];
+  /** How the cluster differs from the one before the latest actions, and why. Added together with `findings`. Absent: none. */
+  surprises?: readonly Surprise[];
   /** The connections that have failed only because their target was starting. Added together with `findings`. Absent: none. */
   earlyCalls?: readonly EarlyCall[];
   /** The reports of `docker` commands; the same object while nothing in it has changed. Absent for a watched swarm. */

@@ -605,8 +605,8 @@ export class Playback {
   }
 
   #explained(snapshot: Snapshot): Snapshot {
-    const { story, findings, earlyCalls, lastAction } = this.#diagnose(snapshot);
-    return { ...snapshot, story, findings, earlyCalls, lastAction };
+    const { story, findings, surprises, earlyCalls, lastAction } = this.#diagnose(snapshot);
+    return { ...snapshot, story, findings, surprises, earlyCalls, lastAction };
   }
 
   #diagnose(snapshot: Snapshot): Verdict {

@@ -74,6 +74,7 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.followed !== after.followed && { followed: after.followed ?? null }),
     ...(before.typedRequest !== after.typedRequest && { typedRequest: after.typedRequest ?? null }),
     ...(before.findings !== after.findings && { findings: after.findings ?? [] }),
+    ...(before.surprises !== after.surprises && { surprises: after.surprises ?? [] }),
     ...(before.earlyCalls !== after.earlyCalls && { earlyCalls: after.earlyCalls ?? [] }),
     ...(before.commands !== after.commands && { commands: after.commands ?? NO_COMMANDS }),
     ...(before.raftHold !== after.raftHold && { raftHold: after.raftHold ?? null }),

@@ -1,0 +1,5 @@
+import type { RequestsSurprise } from '../../../protocol/surprise.ts';
+
+export function requestsText(_surprise: RequestsSurprise): string {
+  return '';
+}

@@ -1,0 +1,5 @@
+import type { RunningTasksSurprise } from '../../../protocol/surprise.ts';
+
+export function runningTasksText(_surprise: RunningTasksSurprise): string {
+  return '';
+}

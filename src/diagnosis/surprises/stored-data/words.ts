@@ -1,0 +1,5 @@
+import type { StoredDataSurprise } from '../../../protocol/surprise.ts';
+
+export function storedDataText(_surprise: StoredDataSurprise): string {
+  return '';
+}

@@ -1,0 +1,19 @@
+/** Says a surprise in one sentence, which includes its cause. */
+import type { Surprise } from '../../protocol/surprise.ts';
+import { placementText } from './placement/words.ts';
+import { requestsText } from './requests/words.ts';
+import { runningTasksText } from './running-tasks/words.ts';
+import { storedDataText } from './stored-data/words.ts';
+
+export function surpriseText(surprise: Surprise): string {
+  switch (surprise.is) {
+    case 'requests':
+      return requestsText(surprise);
+    case 'running-tasks':
+      return runningTasksText(surprise);
+    case 'stored-data':
+      return storedDataText(surprise);
+    case 'placement':
+      return placementText(surprise);
+  }
+}
