@@ -381,3 +381,5 @@ export interface StoryView {
   /** The ids of the current findings that belong to this story. */
   findings: string[];
 }
+
+export const beginningOf = (story: StoryView): Micros => story.startedAt;

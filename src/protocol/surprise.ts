@@ -3,6 +3,7 @@
  * page as figures; the page supplies the words. `diagnosis/surprises` has the four comparisons.
  */
 import type { EventId, Micros } from './events.ts';
+import type { NoticedVisit } from './story.ts';
 
 interface Common {
   /** Stays the same while the surprise lasts. */
@@ -15,12 +16,40 @@ interface Common {
   readonly services: readonly string[];
 }
 
+/** Why requests that used to be answered are not. `tasks` is empty if a service has several, or tasks without a number. */
+export type RequestsCause =
+  /** All tasks of the services are on nodes that have failed or are cut off, or are paused. */
+  | { readonly is: 'lost' | 'cut-off' | 'paused'; readonly tasks: readonly string[]; readonly nodes: readonly string[] }
+  | { readonly is: 'no-task' }
+  /** The service's connection to `target` has been silent since that task's node went away. */
+  | { readonly is: 'hung'; readonly target: string; readonly node: string }
+  /** The services have working tasks, but some requests go through these absent nodes. `isOnly`: no others fail. */
+  | { readonly is: 'absent-node'; readonly nodes: readonly string[]; readonly isOnly: boolean }
+  | { readonly is: 'firewall'; readonly node: string }
+  | { readonly is: 'partition' | 'degraded-link' };
+
 export interface RequestsSurprise extends Common {
   readonly is: 'requests';
+  /** `all` requests to the services fail, or `some` do. `uncounted`: they are accepted, but the work behind them has stopped. */
+  readonly effect: 'all' | 'some' | 'uncounted';
+  /** The visits that depend on the services. Empty until one of them keeps failing, and without visitors. */
+  readonly visits: readonly NoticedVisit[];
+  /** With `uncounted`, a plural noun such as `votes`. */
+  readonly items?: string;
+  readonly cause: RequestsCause;
+  /** The id of the finding that is the cause, if one is. */
+  readonly finding?: string;
 }
 
+/** `task` is the most telling of those that differ. For a global task, it is the service's name. */
 export interface RunningTasksSurprise extends Common {
   readonly is: 'running-tasks';
+  /** `twice`: its old copy runs on a node that is Down. `unreplaced`: it has died while the swarm has no leader. */
+  readonly difference: 'twice' | 'unreplaced';
+  readonly task: string;
+  readonly hasOthers: boolean;
+  /** The nodes of the old copies, or of the dead tasks. */
+  readonly nodes: readonly string[];
 }
 
 export interface StoredDataSurprise extends Common {

@@ -1,9 +1,19 @@
 /** The traits of every code. They import neither rules nor words, so both the worker and the page can read them. */
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import * as allTraits from './all-traits.ts';
-import type { Traits } from './traits.ts';
+import { DEFAULT_TRAITS, type OwnTraits, type Told, type Traits } from './traits.ts';
 
-export const TRAITS: Readonly<Record<FindingCode, Traits>> = allTraits;
+export const TRAITS = Object.fromEntries(
+  Object.entries(allTraits satisfies Record<FindingCode, OwnTraits>).map(([code, own]) => [
+    code,
+    { ...DEFAULT_TRAITS, ...own },
+  ]),
+) as Readonly<Record<FindingCode, Traits>>;
+
+export function toldAs(finding: Finding): Told {
+  const { told } = TRAITS[finding.code];
+  return typeof told === 'function' ? told(finding) : told;
+}
 
 /** The findings that explain a shortage, the most telling first. */
 export const SHORTAGES: readonly FindingCode[] = Object.entries(TRAITS)
@@ -16,9 +26,3 @@ export const allowsRecovery = ({ code, severity }: Pick<Finding, 'code' | 'sever
   severity === 'note'
     ? code !== 'volume-left-behind' && TRAITS[code].failure === null
     : TRAITS[code].aspect === 'absence' || (code === 'requests-failing' && severity === 'progress');
-
-type Stated = Pick<Finding, 'code' | 'subject'>;
-
-/** The Pending tasks of a service in a crash loop keep being replaced by younger ones, so the loop speaks for them. */
-export const isBetweenAttempts = ({ code, subject }: Stated, all: readonly Stated[]): boolean =>
-  code === 'unschedulable' && all.some((one) => one.code === 'crash-loop' && one.subject.id === subject.id);

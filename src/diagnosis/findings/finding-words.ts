@@ -8,7 +8,8 @@ import { remedyText } from '../words/findings/remedy-text.ts';
 import { servicePs } from '../words/findings/service-words.ts';
 import type { FindingWords, Prevention, Words } from '../words/findings/words.ts';
 import * as allWords from './all-words.ts';
-import { TRAITS } from './finding-traits.ts';
+import { TRAITS, toldAs } from './finding-traits.ts';
+import { causeOf } from './relations.ts';
 
 const WORDS: { [Code in FindingCode]: Words<Code> } = allWords;
 
@@ -16,13 +17,14 @@ type ShownWords = Record<'symptom' | 'cause' | 'details' | 'command' | 'remedy',
   host?: string;
   misfit?: string;
   fix?: FindingWords['fix'];
+  caption?: FindingWords['caption'];
 };
 
 /** `findings` are all current ones. */
 export function wordsOf(finding: Finding, findings: readonly Finding[]): ShownWords {
   const { kind, name } = finding.subject;
   const listing = kind === 'service' ? servicePs(name) : 'docker node ls';
-  const { symptom, cause, details, command = listing, host, misfit, fix } = ownWords(finding, findings);
+  const { symptom, cause, details, command = listing, host, misfit, fix, caption } = ownWords(finding, findings);
   // No command can be typed on a host that is off.
   const isOff = findings.some(
     ({ subject, figures }) => subject.name === host && 'outage' in figures && figures.outage === 'power',
@@ -36,6 +38,7 @@ export function wordsOf(finding: Finding, findings: readonly Finding[]): ShownWo
     host,
     remedy,
     ...(misfit && { misfit }),
+    ...(caption && { caption }),
     ...(fix && !findings.some(({ code }) => code === 'quorum-lost') && { fix }),
   };
 }
@@ -68,8 +71,13 @@ function withoutQuorum(steps: Step[], { code }: Finding, { figures }: FindingOf<
   return isBlocked ? [{ is: 'restore-quorum' }, ...steps] : steps;
 }
 
-export function causeOf({ cause }: Finding, findings: readonly Finding[]): Finding | undefined {
-  return cause && 'finding' in cause ? findings.find(({ id }) => id === cause.finding) : undefined;
+/** Returns the note that most likely explains why a service's tasks fail. */
+export function hintFor({ code, subject }: Finding, findings: readonly Finding[]): Finding | undefined {
+  const { failure } = TRAITS[code];
+  if (failure !== 'repeating' && failure !== 'final') return undefined;
+  const concerns = ({ figures, subject: own }: Finding): boolean =>
+    own.id === subject.id || ('services' in figures && figures.services.includes(subject.name));
+  return findings.find((note) => toldAs(note) === 'as-cause' && concerns(note));
 }
 
 /** The object whose page in the inspector explains the finding. */

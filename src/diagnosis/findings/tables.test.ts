@@ -11,7 +11,11 @@ const codes = readdirSync(new URL('.', import.meta.url), { withFileTypes: true }
 
 // The programs for Node.js are bundled without Vite, so they cannot import by a pattern.
 test.each(['traits', 'words'])('the table of %s lists every folder', async (part) => {
-  const lines = codes.map((code) => `export { ${part} as '${code}' } from './${code}/${part}.ts';\n`);
+  const lines = codes.map((code) =>
+    existsSync(new URL(`./${code}/${part}.ts`, import.meta.url))
+      ? `export { ${part} as '${code}' } from './${code}/${part}.ts';\n`
+      : `export { DEFAULT_TRAITS as '${code}' } from './${part}.ts';\n`,
+  );
   await expect(HEADER + lines.join('')).toMatchFileSnapshot(`./all-${part}.ts`);
 });
 

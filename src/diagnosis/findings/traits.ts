@@ -1,4 +1,6 @@
+import type { Finding } from '../../protocol/finding.ts';
 import type { OutageKind } from '../../protocol/outage-span.ts';
+import type { StoryView } from '../../protocol/story.ts';
 
 /**
  * The harm that a finding does by itself, from the least. Its effects are findings of their own.
@@ -10,24 +12,44 @@ import type { OutageKind } from '../../protocol/outage-span.ts';
  */
 export const HARMS = ['requested', 'worked-around', 'latent', 'update', 'tasks', 'requests', 'swarm'] as const;
 
-/** How the rest of the program treats the findings of one code. Every field is required, so a new code has to decide each. */
+/**
+ * A finding's part in the caption. The first eight values are for notes.
+ * - `as-answer`: it explains the latest command's error, and comes before all else.
+ * - `as-symptom`: the user's latest attempt has failed. A moving story or a problem may be the reason, and comes first.
+ * - `as-cause`: if tasks of its service fail, it is the likeliest reason. Otherwise it takes the recap's place.
+ * - `at-once`: it explains the story's delay or its failed requests, so it cannot wait for the recap.
+ * - `for-recap`: it matters more than the recap, and takes its place.
+ * - `beside-story`: its symptom follows the headline of a moving story. Otherwise it is an answer.
+ * - `beside-recap`: its symptom follows the recap's headline.
+ * - `by-recap`: every recap that leads to it says so itself, or a surprise does.
+ * - `by-cause`: the words of its cause are shown in place of its own.
+ * - `for-cause`: its words are shown in place of its cause's.
+ */
+export type Told =
+  | 'as-answer'
+  | 'as-symptom'
+  | 'as-cause'
+  | 'at-once'
+  | 'for-recap'
+  | 'beside-story'
+  | 'beside-recap'
+  | 'by-recap'
+  | 'by-cause'
+  | 'for-cause';
+
+/** How the rest of the program treats the findings of one code. */
 export interface Traits {
   /** It begins with one event. Otherwise it is dated by a part of the trouble, which can be far from its beginning. */
   isDated: boolean;
   harm: (typeof HARMS)[number];
   /** It comes and goes with each attempt. If it counted as an effect at once, two problems would take turns in the caption. */
   isFleeting: boolean;
-  /**
-   * When the caption mentions it, if it is a note.
-   * - `as-answer`: it explains the latest command's error, and comes before all else.
-   * - `as-symptom`: the user's latest attempt has failed. A moving story or a problem may be the reason, and comes first.
-   * - `as-cause`: if tasks of its service fail, it is the likeliest reason. Otherwise it takes the recap's place.
-   * - `at-once`: it explains the story's delay or its failed requests, so it cannot wait for the recap.
-   * - `for-recap`: it matters more than the recap, and takes its place.
-   * - `beside-recap`: its symptom follows the recap's headline.
-   * - `by-recap`: every recap that leads to it says so itself.
-   */
-  told: 'as-answer' | 'as-symptom' | 'as-cause' | 'at-once' | 'for-recap' | 'beside-recap' | 'by-recap';
+  /** Its part in the caption, which may depend on its figures. */
+  told: Told | ((finding: Finding) => Told);
+  /** Returns true if it says more than this story, and so takes the caption from it. */
+  outranksStory(finding: Finding, story: StoryView): boolean;
+  /** Returns true if another of the findings speaks for it in the caption. */
+  yields(finding: Finding, findings: readonly Finding[]): boolean;
   /** Its mark on the timeline, also while Swarm is dealing with it. With null, it is an outage only while it is a problem. */
   outage: OutageKind | null;
   /**
@@ -51,3 +73,20 @@ export interface Traits {
   /** It makes a request wait for its timeout. */
   silencesRequests: boolean;
 }
+
+/** The traits in which a code differs from `DEFAULT_TRAITS`. A folder without a `traits.ts` differs in none. */
+export type OwnTraits = Partial<Traits>;
+
+export const DEFAULT_TRAITS: Traits = {
+  isDated: false,
+  harm: 'latent',
+  isFleeting: false,
+  told: 'beside-recap',
+  outranksStory: () => false,
+  yields: () => false,
+  outage: null,
+  aspect: null,
+  failure: null,
+  shortage: null,
+  silencesRequests: false,
+};

@@ -17,5 +17,11 @@ const COMPARISONS: readonly ((situation: Situation, found: Found) => Surprise[])
 export function surprisesOf(situation: Situation, found: Found): Surprise[] {
   // With two swarms, the events of one would be read against the state of the other.
   if (situation.isWatched || found.get(CLUSTER.id, 'several-swarms', 'raft-held')) return [];
-  return COMPARISONS.flatMap((compare) => compare(situation, found));
+  return COMPARISONS.flatMap((compare) => compare(situation, found)).sort((a, b) => rankOf(a) - rankOf(b));
 }
+
+/** The most important first. A task that runs twice comes before its data, which is not lost while the old copy runs. */
+const RANKS = ['all', 'running-tasks', 'stored-data', 'uncounted', 'some', 'placement'] as const;
+
+const rankOf = (surprise: Surprise): number =>
+  RANKS.indexOf(surprise.is === 'requests' ? surprise.effect : surprise.is);

@@ -1,6 +1,7 @@
 /** Translates the names in the examples' visits. A teacher's own names stay as they were written. */
 import { plural, t } from '@lingui/core/macro';
 import { ownValue } from '../../lib/go-template/own-value.ts';
+import type { NoticedVisit } from '../../protocol/story.ts';
 
 const NAMES: Readonly<Record<string, () => string>> = {
   Voting: () => t({ message: 'Voting', context: 'visit' }),
@@ -14,6 +15,17 @@ const NAMES: Readonly<Record<string, () => string>> = {
 
 /** The subject at the start of a sentence, in the singular. */
 export const visitName = (name: string): string => ownValue(NAMES, name)?.() ?? name;
+
+export const visitSubject = ({ name, isPlain }: NoticedVisit): string =>
+  isPlain ? t`Visiting ${name}` : visitName(name);
+
+const NOUNS: Readonly<Record<string, () => string>> = {
+  votes: () => t({ message: 'votes', context: 'written by visitors' }),
+  posts: () => t({ message: 'posts', context: 'written by visitors' }),
+  invoices: () => t({ message: 'invoices', context: 'written by visitors' }),
+};
+
+export const itemNoun = (items: string): string => ownValue(NOUNS, items)?.() ?? items;
 
 /** Such as "23 votes". Only the plural of a teacher's noun is known. */
 export function itemCount(count: number, items: string): string {

@@ -12,15 +12,17 @@ export interface CaptionText {
   lead: string;
   /** Its consequence, or the next step. */
   rest: string;
-  /** The sentence about the visitors. Its count may change every second. */
+  /** A third sentence, about the visitors or their requests. */
   visitors?: string;
+  /** `rest` says what keeps a problem from ending, so no surprise replaces it. */
+  keepsReason?: boolean;
   /** The object that "Why?" opens in the inspector. */
   why?: ObjectRef;
   /** The piece of code in `lead` that is marked as wrong. */
-  misfit?: string;
+  misfit?: string | undefined;
   /** It states a problem. */
   isAlarming?: boolean;
-  fix?: QuickFix;
+  fix?: QuickFix | undefined;
 }
 
 export const say = (lead: string, ...rest: string[]): CaptionText => ({ lead, rest: rest.filter(Boolean).join(' ') });

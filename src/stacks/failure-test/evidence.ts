@@ -1,6 +1,6 @@
 /** Everything that an experiment has shown, and the means to turn a part of it into a failure. */
-import { hintFor } from '../../diagnosis/caption/finding-caption.ts';
-import { causeOf, preventionOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { hintFor, preventionOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { causeOf } from '../../diagnosis/findings/relations.ts';
 import { type Prevention, sentences } from '../../diagnosis/words/findings/words.ts';
 import type { Failure } from '../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';

@@ -1,13 +1,6 @@
-import type { Traits } from '../traits.ts';
+import { judgesRecap } from '../relations.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'latent',
-  isFleeting: false,
-  told: 'beside-recap',
-  outage: null,
-  aspect: null,
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
+export const traits: OwnTraits = {
+  outranksStory: judgesRecap,
 };

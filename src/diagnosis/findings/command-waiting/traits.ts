@@ -1,13 +1,7 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'latent',
+export const traits: OwnTraits = {
   isFleeting: true,
-  told: 'beside-recap',
-  outage: null,
-  aspect: null,
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
+  // A command that waits for failing tasks is listed under their problem.
+  told: ({ figures }) => ('obstacle' in figures && figures.obstacle.is === 'tasks' ? 'by-recap' : 'beside-story'),
 };

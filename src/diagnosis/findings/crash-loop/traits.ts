@@ -1,13 +1,9 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
+export const traits: OwnTraits = {
   isDated: true,
   harm: 'tasks',
-  isFleeting: false,
-  told: 'beside-recap',
   outage: 'tasks',
-  aspect: null,
   failure: 'repeating',
   shortage: { order: 70, isDeadEnd: true },
-  silencesRequests: false,
 };

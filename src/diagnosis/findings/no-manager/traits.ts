@@ -1,13 +1,3 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'swarm',
-  isFleeting: false,
-  told: 'beside-recap',
-  outage: 'no-manager',
-  aspect: null,
-  failure: null,
-  shortage: { order: 110, isDeadEnd: false },
-  silencesRequests: false,
-};
+export const traits: OwnTraits = { harm: 'swarm', outage: 'no-manager', shortage: { order: 110, isDeadEnd: false } };

@@ -1,13 +1,9 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
+export const traits: OwnTraits = {
   isDated: true,
   harm: 'worked-around',
-  isFleeting: false,
-  told: 'beside-recap',
   outage: 'down',
   aspect: 'absence',
-  failure: null,
-  shortage: null,
   silencesRequests: true,
 };

@@ -1,9 +1,12 @@
 import { t } from '@lingui/core/macro';
+import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
 import { absenceRemedy, mayStillRunText, silenceCause, stillRunningText } from '../../words/findings/node-words.ts';
 import { outageReason } from '../../words/findings/outage-text.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import { type FindingWords, sentences, type Words } from '../../words/findings/words.ts';
+import { listOf } from '../../words/wording.ts';
+import { allowsRecovery } from '../finding-traits.ts';
 
-export const words: Words<'node-down'> = ({ subject: { name: node }, figures }, cause) => {
+export const words: Words<'node-down'> = ({ subject: { name: node }, figures }, cause, findings) => {
   const { outage, role, agent, isVoting, isRepaired, stillRunning, listed, otherLeader } = figures;
   const { mayStillRun, newLeader: leader } = figures;
   const symptom = leader ? t`${node} is marked Down, and ${leader} is the new leader.` : t`${node} is marked Down.`;
@@ -14,6 +17,7 @@ export const words: Words<'node-down'> = ({ subject: { name: node }, figures }, 
   return {
     symptom,
     cause: outage ? outageReason(outage) : silence,
+    caption: captionOf(node, figures, findings),
     details: sentences(
       stillRunning > 0 && stillRunningText(stillRunning),
       mayStillRun && mayStillRunText(),
@@ -23,3 +27,35 @@ export const words: Words<'node-down'> = ({ subject: { name: node }, figures }, 
     remedy: !isRepaired && absenceRemedy(node, figures, true, cause),
   };
 };
+
+/** The caption speaks of all nodes that are Down, and says what has become of their tasks. */
+function captionOf(
+  node: string,
+  figures: FindingFigures['node-down'],
+  findings: readonly Finding[],
+): FindingWords['caption'] {
+  const down = findings.flatMap((one) => (one.code === 'node-down' ? one : []));
+  const names = [...new Set(down.map(({ subject }) => subject.name))].sort((a, b) =>
+    a.localeCompare(b, 'en', { numeric: true }),
+  );
+  const nodes = listOf(names);
+  const hasRecovered = down.some((one) => one.figures.listed > 0) && findings.every(allowsRecovery);
+  return {
+    ...(names.length > 1 && {
+      lead: t`${nodes} are marked Down.`,
+      rest: t`Their heartbeats stopped reaching the leader.`,
+    }),
+    ...(hasRecovered && { rest: t`The swarm has recovered: its services run on the other nodes.` }),
+    ...(figures.mayStillRun && { rest: leftOnNodeText(node, findings) }),
+  };
+}
+
+function leftOnNodeText(node: string, findings: readonly Finding[]): string {
+  const left = findings.flatMap((one) =>
+    one.code === 'volume-left-behind' && one.figures.from === node ? one.figures.volume : [],
+  );
+  const volumes = listOf([...new Set(left)]);
+  return volumes
+    ? t`The old tasks may still run there, and the data in ${volumes} may have stayed behind.`
+    : mayStillRunText();
+}

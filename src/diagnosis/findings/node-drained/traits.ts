@@ -1,13 +1,3 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: true,
-  harm: 'requested',
-  isFleeting: false,
-  told: 'by-recap',
-  outage: null,
-  aspect: 'availability',
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
-};
+export const traits: OwnTraits = { isDated: true, harm: 'requested', told: 'by-recap', aspect: 'availability' };

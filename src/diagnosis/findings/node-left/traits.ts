@@ -1,13 +1,3 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: true,
-  harm: 'worked-around',
-  isFleeting: false,
-  told: 'by-recap',
-  outage: null,
-  aspect: 'absence',
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
-};
+export const traits: OwnTraits = { isDated: true, harm: 'worked-around', told: 'by-recap', aspect: 'absence' };

@@ -1,13 +1,3 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'worked-around',
-  isFleeting: false,
-  told: 'beside-recap',
-  outage: null,
-  aspect: 'node',
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
-};
+export const traits: OwnTraits = { harm: 'worked-around', aspect: 'node' };

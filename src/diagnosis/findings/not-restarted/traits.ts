@@ -1,13 +1,8 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
+export const traits: OwnTraits = {
   harm: 'tasks',
-  isFleeting: false,
-  told: 'beside-recap',
   outage: 'tasks',
-  aspect: null,
   failure: 'final',
   shortage: { order: 40, isDeadEnd: true },
-  silencesRequests: false,
 };

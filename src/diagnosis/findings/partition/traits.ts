@@ -1,13 +1,3 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'latent',
-  isFleeting: false,
-  told: 'beside-recap',
-  outage: null,
-  aspect: 'link',
-  failure: null,
-  shortage: null,
-  silencesRequests: true,
-};
+export const traits: OwnTraits = { aspect: 'link', silencesRequests: true };

@@ -1,13 +1,3 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: true,
-  harm: 'latent',
-  isFleeting: false,
-  told: 'beside-recap',
-  outage: null,
-  aspect: 'firewall',
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
-};
+export const traits: OwnTraits = { isDated: true, aspect: 'firewall' };

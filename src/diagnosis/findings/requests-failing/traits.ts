@@ -1,13 +1,3 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'requests',
-  isFleeting: true,
-  told: 'beside-recap',
-  outage: 'requests',
-  aspect: null,
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
-};
+export const traits: OwnTraits = { harm: 'requests', isFleeting: true, outage: 'requests', told: 'by-cause' };

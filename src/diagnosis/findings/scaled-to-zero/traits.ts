@@ -1,13 +1,3 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'requested',
-  isFleeting: false,
-  told: 'by-recap',
-  outage: null,
-  aspect: 'replicas',
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
-};
+export const traits: OwnTraits = { harm: 'requested', told: 'by-recap', aspect: 'replicas' };

@@ -1,13 +1,8 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
+export const traits: OwnTraits = {
   harm: 'requests',
-  isFleeting: false,
-  told: 'beside-recap',
   outage: 'requests',
-  aspect: null,
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
+  // The user's own failed request quotes the server's log.
+  yields: (_, findings) => findings.some(({ code }) => code === 'request-failed'),
 };

@@ -1,13 +1,5 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'latent',
-  isFleeting: false,
-  told: 'beside-recap',
-  outage: null,
-  aspect: null,
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
+export const traits: OwnTraits = {
+  told: ({ figures }) => ('is' in figures && figures.is === 'unset' ? 'as-cause' : 'beside-recap'),
 };

@@ -1,13 +1,3 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'latent',
-  isFleeting: false,
-  told: 'at-once',
-  outage: null,
-  aspect: null,
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
-};
+export const traits: OwnTraits = { told: 'at-once' };

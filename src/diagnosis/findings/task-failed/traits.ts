@@ -1,13 +1,8 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
+export const traits: OwnTraits = {
   harm: 'tasks',
   isFleeting: true,
-  told: 'beside-recap',
   outage: 'tasks',
-  aspect: null,
-  failure: null,
   shortage: { order: 120, isDeadEnd: false },
-  silencesRequests: false,
 };

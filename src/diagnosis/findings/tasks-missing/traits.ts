@@ -1,13 +1,3 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'tasks',
-  isFleeting: true,
-  told: 'beside-recap',
-  outage: 'tasks',
-  aspect: null,
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
-};
+export const traits: OwnTraits = { harm: 'tasks', isFleeting: true, outage: 'tasks' };

@@ -1,13 +1,10 @@
-import type { Traits } from '../traits.ts';
+import { yieldsWhileWaiting } from '../relations.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
+export const traits: OwnTraits = {
   harm: 'tasks',
-  isFleeting: false,
-  told: 'beside-recap',
   outage: 'tasks',
-  aspect: null,
   failure: 'waiting',
   shortage: { order: 20, isDeadEnd: true },
-  silencesRequests: false,
+  yields: yieldsWhileWaiting,
 };

@@ -1,13 +1,11 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
+export const traits: OwnTraits = {
   harm: 'tasks',
-  isFleeting: false,
-  told: 'beside-recap',
   outage: 'tasks',
-  aspect: null,
   failure: 'repeating',
   shortage: { order: 60, isDeadEnd: false },
-  silencesRequests: false,
+  // The story of the task's replacement does not say that the load made its check fail.
+  outranksStory: ({ id, figures }, { steps, findings }) =>
+    'isOverloaded' in figures && steps.includes('task-fails') && findings.includes(id),
 };

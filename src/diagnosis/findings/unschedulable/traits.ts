@@ -1,13 +1,11 @@
-import type { Traits } from '../traits.ts';
+import { yieldsWhileWaiting } from '../relations.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
+export const traits: OwnTraits = {
   isDated: true,
   harm: 'tasks',
-  isFleeting: false,
-  told: 'beside-recap',
   outage: 'tasks',
-  aspect: null,
   failure: 'waiting',
   shortage: { order: 10, isDeadEnd: true },
-  silencesRequests: false,
+  yields: yieldsWhileWaiting,
 };

@@ -1,13 +1,9 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
+export const traits: OwnTraits = {
   isDated: true,
   harm: 'update',
-  isFleeting: false,
-  told: 'beside-recap',
-  outage: null,
-  aspect: null,
   failure: 'service',
   shortage: { order: 90, isDeadEnd: true },
-  silencesRequests: false,
+  told: 'for-cause',
 };

@@ -1,13 +1,3 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'update',
-  isFleeting: false,
-  told: 'beside-recap',
-  outage: null,
-  aspect: null,
-  failure: null,
-  shortage: { order: 130, isDeadEnd: false },
-  silencesRequests: false,
-};
+export const traits: OwnTraits = { harm: 'update', shortage: { order: 130, isDeadEnd: false } };

@@ -1,13 +1,6 @@
-import type { Traits } from '../traits.ts';
+import type { OwnTraits } from '../traits.ts';
 
-export const traits: Traits = {
-  isDated: false,
-  harm: 'latent',
-  isFleeting: false,
-  told: 'for-recap',
-  outage: null,
-  aspect: null,
-  failure: null,
-  shortage: null,
-  silencesRequests: false,
+export const traits: OwnTraits = {
+  // In the simulator, the comparison of stored data says it.
+  told: ({ figures }) => ('isPresumed' in figures ? 'for-recap' : 'by-recap'),
 };

@@ -36,12 +36,11 @@ export const quorumPhases = {
 
 export function quorumRecap(outcome: Outcome<'quorum'>): CaptionText {
   const { reachable, total } = outcome.quorum;
-  return say(
+  const lead =
     reachable === 0
       ? t`With no manager at work, the swarm accepts no changes.`
-      : t`With ${reachable} of ${total} managers in contact, the swarm accepts no changes.`,
-    prospectText(outcome),
-  );
+      : t`With ${reachable} of ${total} managers in contact, the swarm accepts no changes.`;
+  return { ...say(lead, prospectText(outcome)), keepsReason: Boolean(outcome.isFinal || outcome.locked) };
 }
 
 function prospectText({ quorum: { needed }, containers, locked, isFinal, failsRequests }: Outcome<'quorum'>): string {

@@ -1,5 +1,77 @@
+import { plural, t } from '@lingui/core/macro';
 import type { RequestsSurprise } from '../../../protocol/surprise.ts';
+import { itemNoun, visitSubject } from '../../words/visits.ts';
+import { listOf } from '../../words/wording.ts';
 
-export function requestsText(_surprise: RequestsSurprise): string {
-  return '';
+export function requestsText(surprise: RequestsSurprise): string {
+  const { cause } = surprise;
+  if (cause.is === 'absent-node' && cause.isOnly) {
+    const nodes = listOf(cause.nodes);
+    return t`Only the requests that go through ${nodes} fail.`;
+  }
+  const [effect, because] = [effectText(surprise), causeText(surprise)];
+  return t({ message: `${effect}, ${because}.`, comment: 'A main clause, and the clause that gives its cause' });
+}
+
+/** Follows a headline that has given the cause. */
+export function resultText({ visits, services: names, effect, items = '' }: RequestsSurprise): string {
+  const [services, writes] = [listOf(names), itemNoun(items)];
+  if (effect === 'uncounted') return t`New ${writes} are not counted as a result.`;
+  if (visits.length > 1) return t`Visits fail as a result.`;
+  const visit = visits[0] && visitSubject(visits[0]);
+  return visit ? t`${visit} fails as a result.` : t`Requests to ${services} are failing as a result.`;
+}
+
+function effectText({ effect, visits, services: names, items = '', cause }: RequestsSurprise): string {
+  const [services, writes] = [listOf(names), itemNoun(items)];
+  if (effect === 'uncounted') return t`New ${writes} are not counted`;
+  if (visits.length > 1) return t`Visits fail`;
+  const visit = visits[0] && visitSubject(visits[0]);
+  if (visit) return t`${visit} fails`;
+  if (effect === 'some' || cause.is === 'cut-off' || cause.is === 'no-task') return t`Requests to ${services} fail`;
+  return plural(names.length, { one: `${services} does not answer`, other: `${services} do not answer` });
+}
+
+function causeText({ cause, services: names, visits, effect }: RequestsSurprise): string {
+  const services = listOf(names);
+  const nodes = 'nodes' in cause ? listOf(cause.nodes) : '';
+  const [tasks, count] = 'tasks' in cause ? [listOf(cause.tasks), cause.tasks.length] : ['', 0];
+  switch (cause.is) {
+    case 'lost':
+      if (visits.length === 0 && effect === 'all')
+        return plural(names.length, {
+          one: `because it ran only on ${nodes}`,
+          other: `because they ran only on ${nodes}`,
+        });
+      return tasks
+        ? plural(count, { one: `because ${tasks} was on ${nodes}`, other: `because ${tasks} were on ${nodes}` })
+        : t`because ${services} ran only on ${nodes}`;
+    case 'cut-off':
+      return tasks
+        ? plural(count, {
+            one: `because ${tasks} is cut off on ${nodes}`,
+            other: `because ${tasks} are cut off on ${nodes}`,
+          })
+        : t`because every task of ${services} is cut off on ${nodes}`;
+    case 'paused':
+      return tasks
+        ? plural(count, { one: `because ${tasks} is paused`, other: `because ${tasks} are paused` })
+        : t`because every task of ${services} is paused`;
+    case 'no-task':
+      return t`because no task of ${services} is running`;
+    case 'hung': {
+      const { target, node } = cause;
+      return t`because ${services} still waits for the old ${target} on ${node}`;
+    }
+    case 'absent-node':
+      return t`because some go through ${nodes}`;
+    case 'firewall': {
+      const { node } = cause;
+      return t`because the firewall of ${node} drops some of them`;
+    }
+    case 'partition':
+      return t`because some cannot cross the partition`;
+    case 'degraded-link':
+      return t`because some use a degraded link`;
+  }
 }

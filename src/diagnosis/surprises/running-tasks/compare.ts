@@ -1,7 +1,83 @@
+/**
+ * Compares the tasks that really run with those that the swarm wants. A shortage that the leader is dealing with is the story
+ * itself, so only two differences are left: a task that runs twice, and one that dies while nobody can replace it.
+ */
+import type { ContainerView, MachineView } from '../../../protocol/snapshot.ts';
 import type { RunningTasksSurprise } from '../../../protocol/surprise.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import type { Found } from '../../findings/rule.ts';
+import { canAnswer } from '../requests/outage.ts';
 
-export function compareRunningTasks(_situation: Situation, _found: Found): RunningTasksSurprise[] {
-  return [];
+interface Difference {
+  service: string;
+  task: string;
+  node: string;
+  since: number;
+  event: number;
+}
+
+export const compareRunningTasks = (situation: Situation, found: Found): RunningTasksSurprise[] => [
+  ...surpriseOf('twice', runningTwice(situation)),
+  ...surpriseOf('unreplaced', unreplaced(situation, found)),
+];
+
+function surpriseOf(
+  difference: RunningTasksSurprise['difference'],
+  all: readonly Difference[],
+): RunningTasksSurprise[] {
+  return all.slice(0, 1).map(({ task, since, event }) => ({
+    is: 'running-tasks',
+    id: `running-tasks:${difference}`,
+    since,
+    event,
+    services: [...new Set(all.map(({ service }) => service))],
+    difference,
+    task,
+    hasOthers: all.length > 1,
+    nodes: [...new Set(all.map(({ node }) => node))].sort(),
+  }));
+}
+
+/** Two copies of a store matter most, because their data now differs. */
+function runningTwice(situation: Situation): Difference[] {
+  const { absent, history } = situation;
+  const copies = absent.flatMap(({ id, name, node, machine }) => {
+    const down = node?.state === 'down' && history.nodes.nodes.get(id)?.down;
+    if (!down || !machine?.power || machine.troubles?.paused) return [];
+    return machine.containers.flatMap((container) => {
+      const old = container.state === 'running' ? history.services.tasks.get(container.taskId ?? '') : undefined;
+      const service = old && situation.serviceWithId(old.serviceId)?.name;
+      const copy = old?.slot.find(
+        (one) => one !== old && one.nodeId !== id && one.running && canAnswer(one, situation),
+      );
+      if (!service || !copy) return [];
+      const task = nameOf({ serviceName: service, slot: old.slotNumber });
+      return {
+        service,
+        task,
+        node: name,
+        since: copy.running!.at,
+        event: down.id,
+        weight: weightOf(container, machine),
+      };
+    });
+  });
+  return copies.sort((a, b) => b.weight - a.weight || a.task.localeCompare(b.task, 'en', { numeric: true }));
+}
+
+function weightOf({ id, holds }: ContainerView, { volumes = [] }: MachineView): number {
+  const hasVolume = volumes.some(({ anonymous, containers }) => !anonymous && containers.includes(id));
+  return 2 * Number(hasVolume) + Number(holds !== undefined);
+}
+
+/** The tasks that died in the fault that cost the quorum belong to its own story. */
+function unreplaced({ deadTasks }: Situation, found: Found): Difference[] {
+  const { standstill } = found;
+  if (standstill?.severity !== 'problem') return [];
+  return deadTasks.flatMap(({ task, since }) =>
+    since && since.at > standstill.since.at
+      ? { service: task.serviceName, task: nameOf(task), node: task.machine ?? '', since: since.at, event: since.id }
+      : [],
+  );
 }

@@ -1,7 +1,7 @@
 /** The shape of a finding's words. Each is a whole sentence, or empty if there is nothing to say. */
 
 import type { Finding, FindingCode, FindingOf } from '../../../protocol/finding.ts';
-import type { QuickFix } from '../wording.ts';
+import type { CaptionText, QuickFix } from '../wording.ts';
 import type { Remedy } from './remedy.ts';
 
 export interface FindingWords {
@@ -10,6 +10,8 @@ export interface FindingWords {
   misfit?: string;
   /** One sentence on why it is so, or on what follows from it. With the symptom it makes the caption, of about 25 words. */
   cause: string;
+  /** The caption's two lines, where they differ from the symptom and the cause. */
+  caption?: Partial<Pick<CaptionText, 'lead' | 'rest'>>;
   /** Further sentences, which the problem list has room for. */
   details?: string | false | null;
   /** The command that shows it on a real swarm. Absent: the list of the service's tasks, or that of the nodes. */

@@ -20,8 +20,7 @@ testEvery(5, walkthroughs)('no change of the swarm in $id leaves the idle captio
     for (const seconds of [0.01, 1]) {
       await swarm.time.advance(seconds);
       const snapshot = await swarm.snapshot();
-      if (chooseCaption(snapshot.story ?? null, snapshot.findings).is === 'healthy')
-        idle.push(`${step.run}: ${captionOf(snapshot)}`);
+      if (chooseCaption(snapshot).topic.is === 'healthy') idle.push(`${step.run}: ${captionOf(snapshot)}`);
     }
   }
   expect(count).toBeGreaterThan(1);

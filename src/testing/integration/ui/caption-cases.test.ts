@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
-const cases = ['beginners', 'troubles'].flatMap((name) =>
+const cases = ['beginners', 'troubles', 'surprises'].flatMap((name) =>
   JSON.parse(readFileSync(new URL(`../../testdata/captions/${name}.json`, import.meta.url), 'utf8')),
 );
 

@@ -1,5 +1,6 @@
 /** Drives the diagnosis as the page does. No other checker may import it, so that none can share a mistake with it. */
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
+import type { Topic } from '../../../diagnosis/caption/moment.ts';
 import { Diagnosis } from '../../../diagnosis/diagnosis.ts';
 import { stepSpan } from '../../../diagnosis/stories/step-span.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
@@ -34,15 +35,18 @@ export class Narrator {
   }
 
   narrate(): Narration {
-    const { findings, story } = this.diagnosis.of(this.cluster.snapshot());
-    const choice = chooseCaption(story, findings);
-    // A crash loop is dated by whichever of its slots is in front, which changes no word. Its beginning has a check of its own.
-    if (choice.is === 'finding' && choice.finding.code === 'crash-loop')
-      return { findings, story, caption: choice.finding.id };
-    if (choice.is === 'finding')
-      return { findings, story, caption: `${choice.finding.id} since ${choice.finding.since}` };
-    if (choice.is !== 'story') return { findings, story, caption: choice.is };
-    const part = choice.story.phase.is === 'recap' ? 'recap' : 'story';
-    return { findings, story, caption: `the ${part} of event ${choice.story.trigger}` };
+    const snapshot = this.cluster.snapshot();
+    const verdict = this.diagnosis.of(snapshot);
+    const { findings, story, surprises = [] } = verdict;
+    return { findings, story, surprises, caption: nameOf(chooseCaption({ ...snapshot, ...verdict }).topic) };
   }
+}
+
+function nameOf(topic: Topic): string {
+  if (topic.is === 'story')
+    return `the ${topic.story.phase.is === 'recap' ? 'recap' : 'story'} of event ${topic.story.trigger}`;
+  if (topic.is !== 'finding') return topic.is;
+  const { id, code, since } = topic.finding;
+  // A crash loop is dated by whichever of its slots is in front, which changes no word. Its beginning has a check of its own.
+  return code === 'crash-loop' ? id : `${id} since ${since}`;
 }

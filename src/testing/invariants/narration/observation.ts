@@ -1,6 +1,7 @@
 /** The narration at one time, together with the true state at that time. */
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryStep, StoryView } from '../../../protocol/story.ts';
+import type { Surprise } from '../../../protocol/surprise.ts';
 import { Violation } from '../violation.ts';
 import type { FullTrace } from './full-trace.ts';
 import type { TrueState } from './true-state.ts';
@@ -10,6 +11,7 @@ export const SECOND = 1_000_000;
 export interface Narration {
   findings: readonly Finding[];
   story: StoryView | null;
+  surprises: readonly Surprise[];
   /** Identifies what the caption is about. */
   caption: string;
 }

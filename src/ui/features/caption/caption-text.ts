@@ -1,43 +1,76 @@
-/** The text of a caption that is about a story or a finding. */
+/** The one function that makes the caption. It is pure: the page, its exports and the tests give it a moment and a reader. */
 
-import type { CaptionChoice } from '../../../diagnosis/caption/caption-choice.ts';
+import { type CaptionChoice, chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import { describeFinding } from '../../../diagnosis/caption/finding-caption.ts';
-import { TRAITS } from '../../../diagnosis/findings/finding-traits.ts';
+import type { Moment, Topic } from '../../../diagnosis/caption/moment.ts';
+import { withSecondLine } from '../../../diagnosis/caption/second-line.ts';
 import { describePhase, describeRecap } from '../../../diagnosis/stories/story-words.ts';
-import type { CaptionText } from '../../../diagnosis/words/wording.ts';
+import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
-import type { Finding } from '../../../protocol/finding.ts';
+import type { FailureReport } from '../../../protocol/failure-test.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { atLevel } from '../../narration/levels.ts';
+import type { Followed } from '../../state/followed.ts';
 import type { NarratorLevel } from '../../state/settings.ts';
+import { stepCaption } from '../../views/canvas/request/step-caption.ts';
+import { typedCaption } from '../../views/canvas/request/typed-caption.ts';
+import { describeHold } from './hold-text.ts';
+import { describeHealthy, type Outlook } from './idle-caption.ts';
 
-export interface Reader {
+export interface Reader extends Outlook {
   level: NarratorLevel;
-  /** Time plays, so a moving story leaves time for only its first sentence. */
-  isBrief: boolean;
+  isPlaying: boolean;
+  /** The page offers the moves for held messages. */
+  hasMoves: boolean;
+  followed: Followed | null;
+  report: FailureReport | null;
+  stepBeganAt: Moment['stepBeganAt'];
   /** Returns an event, if the page still has it. */
   eventWithId(id: EventId): TraceEvent | undefined;
 }
 
-export function describeChoice(
-  choice: Exclude<CaptionChoice, { is: 'healthy' }>,
-  findings: readonly Finding[],
-  reader: Reader,
-): CaptionText {
-  if (choice.is === 'finding') return describeFinding(choice.finding, findings);
-  const text = describeStory(choice.story, reader);
-  if (!choice.note) return text;
-  const note = describeFinding(choice.note, findings);
-  if (TRAITS[choice.note.code].told !== 'beside-recap') return note;
-  return { ...note, lead: text.lead, rest: note.lead };
+export interface Caption extends CaptionText, Partial<Pick<CaptionChoice, 'offer'>>, Pick<CaptionChoice, 'story'> {
+  topic: Topic['is'];
+  /** The ids of the findings that it covers. The count of problems stands for the others. */
+  told: readonly string[];
 }
 
-function describeStory(story: StoryView, { level, isBrief, eventWithId }: Reader): CaptionText {
+export function captionOf(snapshot: Snapshot, reader: Reader): Caption {
+  const { followed, report, stepBeganAt } = reader;
+  const choice = chooseCaption({ ...snapshot, isFollowing: followed !== null, reportAt: report?.at, stepBeganAt });
+  const { topic, story, offer, told } = choice;
+  const text = withSecondLine(describe(choice, snapshot, reader), choice, snapshot.findings ?? []);
+  return { ...text, topic: topic.is, story, offer, told };
+}
+
+function describe({ topic }: CaptionChoice, snapshot: Snapshot, reader: Reader): CaptionText {
+  switch (topic.is) {
+    case 'held-messages':
+      return describeHold(snapshot, reader.view === 'raft' && reader.hasMoves, reader.isPlaying);
+    case 'followed-request':
+      return stepCaption(reader.followed!, snapshot);
+    case 'request':
+      return typedCaption(topic.request, snapshot);
+    case 'story':
+      return { ...describeStory(topic.story, reader), why: subjectOf(topic.story) };
+    case 'finding':
+      return describeFinding(topic.finding, snapshot.findings!);
+    case 'report':
+      return say(reader.report!.headline, reader.report!.lead);
+    case 'healthy':
+      return describeHealthy(snapshot, reader);
+    case 'nothing':
+      return say('');
+  }
+}
+
+/** While virtual time plays, a step leaves time for only its first sentence. A real swarm cannot be paused to read on. */
+function describeStory(story: StoryView, { level, isPlaying, isWatched, eventWithId }: Reader): CaptionText {
   const { phase } = story;
-  const cause = eventWithId(story.cause);
   const text = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase);
-  if (isBrief && phase.is !== 'recap') return { ...text, rest: '', why: subjectOf(story) };
-  return { ...atLevel(text, phase.is, level, cause), why: subjectOf(story) };
+  if (isPlaying && !isWatched && phase.is !== 'recap') return { ...text, rest: '' };
+  return atLevel(text, phase.is, level, eventWithId(story.cause));
 }
 
 /** No event explains what is not happening. The pages of the node and of the quorum do. */

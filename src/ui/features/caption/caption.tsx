@@ -17,6 +17,7 @@ import { isFollowing } from '../../state/followed.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useStories } from '../../state/stories.ts';
 import { mainControl, showsCount } from './caption-controls.ts';
+import type { Caption as ShownCaption } from './caption-text.ts';
 import { FaultsMenu, KillLeaderButton } from './faults-menu.tsx';
 import { FittedText } from './fitted-text.tsx';
 import { type StoryParts, useCaption, useFindings, useIsGuided } from './use-caption.ts';
@@ -29,18 +30,18 @@ export interface CaptionProps {
 }
 
 export function Caption({ count }: CaptionProps) {
-  const isHeld = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold));
-  if (!isHeld) return <StoryCaption count={count} />;
+  const parts = useStoryParts();
+  const text = useCaption(parts);
+  if (text.topic !== 'held-messages') return <StoryCaption count={count} parts={parts} text={text} />;
   return (
     <Suspense fallback={<div data-control="hold-caption" className="h-15 flex-none low:h-13" />}>
-      <HoldCaption />
+      <HoldCaption text={text} />
     </Suspense>
   );
 }
 
-function StoryCaption({ count }: CaptionProps) {
-  const parts = useStoryParts();
-  const { text, story, offer, told = [] } = useCaption(parts);
+function StoryCaption({ count, parts, text }: CaptionProps & { parts: StoryParts | null; text: ShownCaption }) {
+  const { story, offer, told } = text;
   const follows = useCluster(isFollowing);
   const isSimulated = useCanFault();
   const isGuided = useIsGuided();

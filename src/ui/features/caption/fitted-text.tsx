@@ -26,7 +26,7 @@ export function FittedText({
   className: string;
 }) {
   usePublishedHeadline(lead, isAlarming);
-  const box = useFittedType(SIZES, `${lead} ${rest} ${visitors.replace(/\d/g, '0')}`);
+  const box = useFittedType(SIZES, `${lead} ${rest} ${visitors}`);
   return (
     <div
       ref={box}
@@ -40,13 +40,7 @@ export function FittedText({
           </b>{' '}
           <span className="mt-[0.1em] block min-h-[1.2em] text-[max(13px,0.715em)] text-t2 in-data-tight:inline in-data-tight:text-[1em]">
             <WithCode text={rest} prose={withShrinkingNames} />
-            {/* A screen reader would read the whole caption again for each new count. */}
-            {visitors && (
-              <b aria-live="off" className="text-t1">
-                {' '}
-                {visitors}
-              </b>
-            )}
+            {visitors && <b className="text-t1"> {visitors}</b>}
           </span>
         </span>
       </p>

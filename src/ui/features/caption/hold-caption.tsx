@@ -1,11 +1,10 @@
 /** The caption while Raft messages are held, with the moves that concern all managers. */
 
-import { plural, t } from '@lingui/core/macro';
+import { t } from '@lingui/core/macro';
 import { Undo2 } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
-import { say } from '../../../diagnosis/words/wording.ts';
+import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import type { RaftMove } from '../../../protocol/faults.ts';
-import type { MachineView } from '../../../protocol/snapshot.ts';
 import { actionName } from '../../actions/action-name.ts';
 import { holdMessages, letCommandRun, makeMove, undoMove } from '../../actions/raft-moves.ts';
 import { useReversible } from '../../actions/undo.ts';
@@ -15,48 +14,25 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { onCommandNeedsTime } from '../../state/paused-commands.ts';
 import { FittedText } from './fitted-text.tsx';
+import { pendingCount } from './hold-text.ts';
 
-export default function HoldCaption(): JSX.Element {
-  const count = useCluster(({ snapshot }) => snapshot?.messages.filter(({ isPending }) => isPending).length ?? 0);
+export default function HoldCaption({ text }: { text: CaptionText }): JSX.Element {
+  const isEmpty = useCluster(({ snapshot }) => !snapshot || pendingCount(snapshot) === 0);
   const isRaftView = useCluster(({ view }) => view === 'raft');
   const hasMoves = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
   const isFree = !useHasLesson();
-  const next = useCluster(({ snapshot, time }) => nextMoveText(count, snapshot?.machines ?? [], time.playing));
   useEffect(() => onCommandNeedsTime(letCommandRun), []);
-  const text =
-    isRaftView && hasMoves
-      ? say(t`You are the network.`, next)
-      : say(t`Raft messages are held.`, t`No change is committed until they are delivered.`);
   return (
     <div data-caption data-control="hold-caption" className="@container flex-none">
       <div className="flex min-h-15 low:min-h-13 in-data-reading:min-h-0 items-center gap-x-4 px-5 @max-[560px]:flex-col @max-[560px]:items-stretch @max-[800px]:px-3">
         <div className="flex h-14 min-w-0 flex-1 in-data-reading:hidden @max-[560px]:h-11 @max-[560px]:flex-none">
           <FittedText text={text} className="flex-1" />
         </div>
-        {hasMoves && isRaftView && <Moves isEmpty={count === 0} />}
+        {hasMoves && isRaftView && <Moves isEmpty={isEmpty} />}
         {isFree && !isRaftView && <Button onClick={() => holdMessages(false)}>{t`Stop holding messages`}</Button>}
       </div>
     </div>
   );
-}
-
-function nextMoveText(count: number, machines: readonly MachineView[], isPlaying: boolean): string {
-  if (isPlaying) return t`The clock runs for the rest of the swarm, but the Raft timers stand still.`;
-  if (count > 0)
-    return plural(count, {
-      one: '# message waits. Open it to deliver or drop it.',
-      other: '# messages wait. Open one to deliver or drop it.',
-    });
-  const running = machines.flatMap(({ raft }) => raft ?? []);
-  const leader = running.find(({ role }) => role === 'leader');
-  if (running.length === 0) return t`No message waits. Start a manager.`;
-  if (leader?.members.length === 1) return t`A single manager needs no messages.`;
-  const isLoyal = running.some((one) => one.role === 'follower' && one.leader && one.heldAt! < one.electionTimeoutBase);
-  if (!leader && isLoyal) return t`Followers still wait for the old leader. Advance the timers, and then time one out.`;
-  if (!leader) return t`No message waits. Time out a manager.`;
-  return running.some(({ term, commitIndex }) => term !== leader.term || commitIndex < leader.lastIndex)
-    ? t`No message waits. Advance the timers, and a leader sends heartbeats.`
-    : t`No message waits. Time out a manager, or write an entry.`;
 }
 
 /** A button that has nothing to do keeps the keyboard focus. */

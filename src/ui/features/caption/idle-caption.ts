@@ -1,24 +1,56 @@
 /** Describes a cluster in which nothing is wrong or under way, as the current view shows it. */
 
 import { plural, t } from '@lingui/core/macro';
+import { shallow } from 'zustand/shallow';
+import { i18n } from '#i18n';
 import { toleranceText } from '../../../diagnosis/words/tolerance.ts';
 import { type CaptionText, code, say } from '../../../diagnosis/words/wording.ts';
 import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
-import { hasCapability } from '../../state/capabilities.ts';
 import type { ViewId } from '../../state/cluster-store.ts';
 
 export type Cluster = Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'quorum' | 'links' | 'networks'>;
 
-/** `invites`: the caption may suggest what to try. A lesson or a presenter makes its own suggestions. */
-export function describeCluster(cluster: Cluster, view: ViewId, invites: boolean): CaptionText {
+/** The reader's view of the cluster. */
+export interface Outlook {
+  view: ViewId;
+  /** The caption may suggest what to try. A lesson or a presenter makes its own suggestions. */
+  invites: boolean;
+  /** It is a real swarm, of which only the Engine API is known. */
+  isWatched: boolean;
+  /** An incident hides the findings, so the caption claims nothing about the cluster's health. */
+  isWithheld: boolean;
+}
+
+/** A large cluster is described again only when it has changed. */
+let latest: { inputs: unknown[]; text: CaptionText } | undefined;
+
+export function describeHealthy(cluster: Cluster, { view, invites, isWatched, isWithheld }: Outlook): CaptionText {
+  if (isWithheld) return describeIncident(cluster, view);
+  const { machines, nodes, services, quorum, links, networks } = cluster;
+  const inputs = [machines, nodes, services, quorum, links, networks, view, invites, isWatched, i18n.locale];
+  if (!latest || !shallow(latest.inputs, inputs))
+    latest = { inputs, text: describeCluster(cluster, view, invites, isWatched) };
+  return latest.text;
+}
+
+function describeIncident({ nodes }: Cluster, view: ViewId): CaptionText {
+  const advice = t`Find the cause in the terminal.`;
+  if (view !== 'cluster') return say(advice);
+  return say(
+    nodes.length > 0 ? t`The picture shows only what the managers last reported.` : t`No manager reports anything.`,
+    advice,
+  );
+}
+
+export function describeCluster(cluster: Cluster, view: ViewId, invites: boolean, isWatched = false): CaptionText {
   const reach = reachabilityOf(cluster);
   return (
     describeFormation(cluster, reach, invites) ??
     describeUnknownNodes(cluster) ??
     (view === 'raft' ? describeRaft(cluster, reach) : null) ??
-    describeView(cluster, view) ??
+    describeView(cluster, view, isWatched) ??
     describePlainContainer(cluster) ??
     describeOverview(cluster, invites)
   );
@@ -59,15 +91,15 @@ function describeRaft({ quorum }: Cluster, reach: Reachability): CaptionText {
   );
 }
 
-function describeView({ services, nodes, networks }: Cluster, view: ViewId): CaptionText | null {
+function describeView({ services, nodes, networks }: Cluster, view: ViewId, isWatched: boolean): CaptionText | null {
   if (services.length === 0) return null;
   const count = services.length;
   if (view === 'application')
     return say(
       plural(count, { one: 'The application has one service.', other: 'The application has # services.' }),
-      hasCapability('traffic')
-        ? t`Each arrow is a connection that was tried, a published port or an inferred call.`
-        : t`Services on the same network can reach each other by name.`,
+      isWatched
+        ? t`Services on the same network can reach each other by name.`
+        : t`Each arrow is a connection that was tried, a published port or an inferred call.`,
     );
   if (view === 'orchestration') {
     const tasks = services.reduce((sum, { running }) => sum + running, 0);

@@ -25,7 +25,7 @@ export default function WatchedCaption({ hasControls, count }: WatchedCaptionPro
   useEffect(() => monitorWatcherLink(browserPage()), []);
   const stale = useCluster(({ snapshot }) => snapshot?.stale);
   const hasProblems = useFindings().some(({ severity }) => severity === 'problem');
-  const { text } = useCaption(storyParts);
+  const text = useCaption(storyParts);
   return (
     <div
       data-caption={stale ? 'stale' : hasProblems ? 'problems' : 'fine'}

@@ -1,7 +1,8 @@
 /** The findings about the selected object, with which its Why tab begins. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { causeOf, subjectOf, wordsOf } from '../../../diagnosis/findings/finding-words.ts';
+import { subjectOf, wordsOf } from '../../../diagnosis/findings/finding-words.ts';
+import { causeOf } from '../../../diagnosis/findings/relations.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { FindingEntry } from '../../actions/finding-entry.tsx';
 import { well } from '../../components/surfaces.ts';

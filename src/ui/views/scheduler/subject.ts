@@ -76,11 +76,11 @@ function isOutgrown(decision: Decision, { nodes, tasks }: Snapshot): boolean {
   return has.length > had + 1 || nodes.length > candidates + nodeCounts(decision).rejected;
 }
 
-function taskInCaption({ story = null, findings = [], tasks }: Snapshot): TaskView | undefined {
-  const choice = chooseCaption(story, findings);
-  const figures = choice.is === 'finding' ? choice.finding.figures : choice.is === 'story' && choice.note?.figures;
+function taskInCaption(snapshot: Snapshot): TaskView | undefined {
+  const { topic, surprise, note } = chooseCaption(snapshot);
+  const figures = topic.is === 'finding' ? topic.finding.figures : (surprise ?? note?.figures);
   const name = figures && 'task' in figures && figures.task;
-  return name ? tasks.find((task) => taskName(task) === name && !isWantedDown(task)) : undefined;
+  return name ? snapshot.tasks.find((task) => taskName(task) === name && !isWantedDown(task)) : undefined;
 }
 
 /** Returns true if the picture of the decision, taken for the present, would mislead. */

@@ -1,0 +1,36 @@
+/** How the findings of one moment relate to each other, and to the story. */
+import type { Finding } from '../../protocol/finding.ts';
+import type { StoryView } from '../../protocol/story.ts';
+
+export function causeOf({ cause }: Finding, findings: readonly Finding[]): Finding | undefined {
+  return cause && 'finding' in cause ? findings.find(({ id }) => id === cause.finding) : undefined;
+}
+
+export const effectsOf = ({ id }: Finding, findings: readonly Finding[]): Finding[] =>
+  findings.filter(({ cause }) => cause && 'finding' in cause && cause.finding === id);
+
+type Stated = Pick<Finding, 'code' | 'subject'>;
+
+/** The Pending tasks of a service in a crash loop keep being replaced by younger ones, so the loop speaks for them. */
+export const isBetweenAttempts = ({ code, subject }: Stated, all: readonly Stated[]): boolean =>
+  code === 'unschedulable' && all.some((one) => one.code === 'crash-loop' && one.subject.id === subject.id);
+
+/** One fault can leave several services waiting. One whose requests fail speaks for the others. */
+export function yieldsWhileWaiting(finding: Finding, findings: readonly Finding[]): boolean {
+  const isMissed = (one: Finding): boolean =>
+    one.code === finding.code &&
+    !isBetweenAttempts(one, findings) &&
+    effectsOf(one, findings).some(({ code }) => code === 'requests-failing');
+  return isBetweenAttempts(finding, findings) || (!isMissed(finding) && findings.some(isMissed));
+}
+
+/** A finding about load says whether a change was enough, which matters more than the recap of that change. */
+export function judgesRecap({ id }: Finding, { phase, findings }: StoryView): boolean {
+  if (phase.is !== 'recap' || phase.blockedBy || phase.outcome.is === 'quorum') return false;
+  const { outcome } = phase;
+  const isScaling =
+    outcome.is === 'service'
+      ? outcome.services[0]?.from !== null
+      : outcome.is === 'membership' && outcome.change === 'join';
+  return isScaling || findings.includes(id);
+}

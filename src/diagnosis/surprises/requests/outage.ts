@@ -1,0 +1,78 @@
+/** Says whether any task of a service can answer, from the containers on the hosts. That needs no manager. */
+import type { Workload } from '../../../protocol/connection-view.ts';
+import { isUp } from '../../../protocol/really-running.ts';
+import type { ContainerView } from '../../../protocol/snapshot.ts';
+import type { RequestsCause } from '../../../protocol/surprise.ts';
+import { type EventRef, earliest, isAfter, latest } from '../../facts/history/event-ref.ts';
+import type { TaskRecord } from '../../facts/history/task-record.ts';
+import type { AbsentNode } from '../../facts/situation/absent-nodes.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+
+/** The tasks that served last, and what has become of them. */
+export interface Outage {
+  is: 'lost' | 'cut-off' | 'paused' | 'no-task';
+  tasks: TaskRecord[];
+  /** The event that took the last of them away. */
+  since: EventRef;
+}
+
+export type Unanswered = Outage & { service: Workload };
+
+/** The outages must be of one kind. */
+export function causeOf(unanswered: readonly Unanswered[]): RequestsCause {
+  const { is } = unanswered[0]!;
+  if (is === 'no-task') return { is };
+  const isSingle = unanswered.every(({ tasks }) => tasks.length === 1 && tasks[0]!.slotNumber > 0);
+  return {
+    is,
+    tasks: isSingle ? unanswered.map(({ service, tasks }) => `${service.name}.${tasks[0]!.slotNumber}`) : [],
+    nodes: [...new Set(unanswered.flatMap(({ tasks }) => tasks.map(({ node }) => node!)))].sort(),
+  };
+}
+
+/** Returns null if a task can answer, or if none has ever run. */
+export function outageOf(serviceId: string, situation: Situation): Outage | null {
+  const slots = situation.history.services.services.get(serviceId)?.slots.values() ?? [];
+  const ends: Outage[] = [];
+  for (const slot of slots) {
+    if (slot.some((task) => canAnswer(task, situation))) return null;
+    const task = slot.findLast(({ running }) => running);
+    if (task) ends.push(endOf(task, situation));
+  }
+  const since = latest(ends.map((end) => end.since));
+  const last = ends.find((end) => end.since === since);
+  if (!last) return null;
+  // A slot that was scaled away long ago says nothing about the present.
+  const current = ends.filter(({ is, tasks }) => is !== 'no-task' || !tasks[0]!.stopped?.isRemoved);
+  const is = current.every((end) => end.is === last.is) ? last.is : 'no-task';
+  const isAnswering = is === 'no-task' && current.some((end) => end.is === 'cut-off' || end.is === 'paused');
+  return isAnswering ? null : { is, since: last.since, tasks: current.flatMap(({ tasks }) => tasks) };
+}
+
+export const containerOf = ({ id, node }: TaskRecord, { machineNamed }: Situation): ContainerView | undefined =>
+  machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
+
+/** Returns the task's node if a fault has taken it away while the task ran. */
+export function lostNodeOf(task: TaskRecord, { absent }: Situation): (AbsentNode & { since: EventRef }) | undefined {
+  const node = absent.find(({ id, outage }) => id === task.nodeId && outage !== null);
+  const since = node?.since;
+  return since && !isAfter(since, earliest([task.exited, task.ended]) ?? since) ? { ...node, since } : undefined;
+}
+
+export function canAnswer(task: TaskRecord, situation: Situation): boolean {
+  const container = situation.machineNamed(task.node ?? '')?.power && containerOf(task, situation);
+  return Boolean(container && isUp(container, situation.tasks.get(task.id)) && !lostNodeOf(task, situation));
+}
+
+function endOf(task: TaskRecord, situation: Situation): Outage {
+  const tasks = [task];
+  const node = lostNodeOf(task, situation);
+  if (node) return { is: isIsolated(node) ? 'cut-off' : 'lost', tasks, since: node.since };
+  const { halted, faults } = situation.history.nodes.machines.get(task.node ?? '') ?? {};
+  const pause = containerOf(task, situation)?.state === 'paused' && faults?.get('container-pause');
+  if (pause) return { is: 'paused', tasks, since: pause };
+  return { is: 'no-task', tasks, since: task.exited ?? task.ended ?? halted ?? task.running! };
+}
+
+const isIsolated = ({ outage, machine }: AbsentNode): boolean =>
+  machine?.power === true && (outage === 'partition' || outage === 'cable');

@@ -1,0 +1,54 @@
+/** Finds why the visitors' writes are accepted and not counted: the worker that takes them from the queue has stopped or hangs. */
+import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
+import type { RequestsCause, RequestsSurprise } from '../../../protocol/surprise.ts';
+import type { EventRef } from '../../facts/history/event-ref.ts';
+import type { TaskRecord } from '../../facts/history/task-record.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { canAnswer, causeOf, lostNodeOf, outageOf } from './outage.ts';
+
+interface Stoppage {
+  cause: RequestsCause;
+  since: EventRef;
+}
+
+export function uncountedWrites(situation: Situation): RequestsSurprise[] {
+  const { visitors, network } = situation.snapshot;
+  const tally = visitors?.applications.flatMap(({ tallies }) => tallies).find(({ uncounted }) => uncounted > 0);
+  const connections = (tally && network?.connections) || [];
+  // Nobody calls a worker: it fetches its work.
+  const ofWorkers = connections.filter(
+    ({ from }) => from?.kind === 'service' && !connections.some(({ to }) => to?.id === from.id),
+  );
+  for (const connection of ofWorkers) {
+    const { id, name } = connection.from!;
+    const stoppage = hasStopped(connection.from!, situation) ?? hangs(connection, situation);
+    if (!stoppage) continue;
+    const { cause, since } = stoppage;
+    const common = { id: `requests:${id}`, since: since.at, event: since.id, services: [name] };
+    return [{ ...common, is: 'requests', effect: 'uncounted', visits: [], items: tally!.items, cause }];
+  }
+  return [];
+}
+
+function hasStopped(service: Workload, situation: Situation): Stoppage | null {
+  const outage = outageOf(service.id, situation);
+  const removed = situation.history.services.services.get(service.id)?.removed;
+  if (outage) return { cause: causeOf([{ ...outage, service }]), since: outage.since };
+  return removed ? { cause: { is: 'no-task' }, since: removed } : null;
+}
+
+/** No packet tells a program that the host at the other end of its connection has gone, so it waits for its answer for ever. */
+function hangs({ from, to, lastSuccessAt, lastFailure }: ConnectionView, situation: Situation): Stoppage | null {
+  const tasksOf = (id = ''): TaskRecord[] =>
+    [...(situation.history.services.services.get(id)?.slots.values() ?? [])].flat();
+  const lastHeard = Math.max(lastSuccessAt ?? 0, lastFailure?.at ?? 0);
+  const callers = tasksOf(from?.id).filter((task) => canAnswer(task, situation));
+  for (const task of tasksOf(to?.id)) {
+    const node = lostNodeOf(task, situation);
+    if (!node || (task.running?.at ?? Number.POSITIVE_INFINITY) > lastHeard || node.since.at < lastHeard) continue;
+    if (callers.some(({ running }) => !running || running.at > node.since.at)) continue;
+    const target = task.slotNumber > 0 ? `${to!.name}.${task.slotNumber}` : to!.name;
+    return { cause: { is: 'hung', target, node: node.name }, since: node.since };
+  }
+  return null;
+}

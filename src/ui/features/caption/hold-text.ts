@@ -1,0 +1,32 @@
+/** The caption's text while Raft messages are held. */
+import { plural, t } from '@lingui/core/macro';
+import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
+import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+
+export const pendingCount = ({ messages }: Snapshot): number => messages.filter(({ isPending }) => isPending).length;
+
+/** `canMove`: the reader has the buttons that deliver and drop messages. */
+export function describeHold(snapshot: Snapshot, canMove: boolean, isPlaying: boolean): CaptionText {
+  return canMove
+    ? say(t`You are the network.`, nextMoveText(pendingCount(snapshot), snapshot.machines, isPlaying))
+    : say(t`Raft messages are held.`, t`No change is committed until they are delivered.`);
+}
+
+function nextMoveText(count: number, machines: readonly MachineView[], isPlaying: boolean): string {
+  if (isPlaying) return t`The clock runs for the rest of the swarm, but the Raft timers stand still.`;
+  if (count > 0)
+    return plural(count, {
+      one: '# message waits. Open it to deliver or drop it.',
+      other: '# messages wait. Open one to deliver or drop it.',
+    });
+  const running = machines.flatMap(({ raft }) => raft ?? []);
+  const leader = running.find(({ role }) => role === 'leader');
+  if (running.length === 0) return t`No message waits. Start a manager.`;
+  if (leader?.members.length === 1) return t`A single manager needs no messages.`;
+  const isLoyal = running.some((one) => one.role === 'follower' && one.leader && one.heldAt! < one.electionTimeoutBase);
+  if (!leader && isLoyal) return t`Followers still wait for the old leader. Advance the timers, and then time one out.`;
+  if (!leader) return t`No message waits. Time out a manager.`;
+  return running.some(({ term, commitIndex }) => term !== leader.term || commitIndex < leader.lastIndex)
+    ? t`No message waits. Advance the timers, and a leader sends heartbeats.`
+    : t`No message waits. Time out a manager, or write an entry.`;
+}
