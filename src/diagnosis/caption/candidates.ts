@@ -64,7 +64,7 @@ function ofFindings(moment: Moment): Candidate[] {
   return findings.flatMap((finding) => {
     const { yields, outranksStory } = TRAITS[finding.code];
     if (yields(finding, findings)) return [];
-    const offer = finding.severity === 'note' ? NOTES[toldAs(finding)] : ofProblem;
+    const offer = finding.severity === 'note' ? NOTES[toldAs(finding, findings)] : ofProblem;
     const place = story && outranksStory(finding, story) ? { tier: 'hold-up' as const } : offer(finding, moment);
     return place ? { since: finding.since, topic: { is: 'finding', finding }, ...place } : [];
   });

@@ -5,7 +5,7 @@ import { LOOP_FROM } from '../../protocol/request-story.ts';
 import { beginningOf, type StoryView } from '../../protocol/story.ts';
 import type { Surprise } from '../../protocol/surprise.ts';
 import { TRAITS, toldAs } from '../findings/finding-traits.ts';
-import { effectsOf } from '../findings/relations.ts';
+import { causeOf, effectsOf } from '../findings/relations.ts';
 import { type Candidate, isMoving, isOfStory, SOURCES } from './candidates.ts';
 import type { Moment, Topic } from './moment.ts';
 import { TIERS, type Tier } from './tiers.ts';
@@ -72,11 +72,12 @@ const OVERLAP: Micros = 15_000_000;
 
 function noteBeside(story: StoryView, { findings = [] }: Moment): Finding | undefined {
   const told = isMoving(story) ? 'beside-story' : 'beside-recap';
-  const isOtherFault = ({ id, severity, since, cause }: Finding): boolean =>
-    severity === 'problem' &&
-    'event' in (cause ?? {}) &&
-    since > beginningOf(story) - OVERLAP &&
-    !story.findings.includes(id);
+  // The recap of a lost quorum lasts, so it must not hide an older outage.
+  const isOtherFault = (one: Finding): boolean =>
+    one.severity === 'problem' &&
+    !story.findings.includes(one.id) &&
+    !causeOf(one, findings) &&
+    (one.since > beginningOf(story) - OVERLAP || (story.steps.includes('quorum-lost') && failsRequests(one, findings)));
   return (
     findings.find(isOtherFault) ??
     findings.find((one) => one.severity === 'note' && toldAs(one) === told && isOfStory(one, story))
@@ -91,6 +92,8 @@ function offerOf(
   const begin = Math.max(stepBeganAt ?? 0, story?.startedAt ?? 0);
   const isRecent = request && request.run.since >= begin && !(story && request.run.count >= LOOP_FROM);
   if (topic.is === 'request' || isRecent) return 'typed';
-  const told = topic.is === 'finding' ? [topic.finding, ...effectsOf(topic.finding, findings)] : [];
-  return told.some(({ code }) => TRAITS[code].harm === 'requests') ? 'failed' : undefined;
+  return topic.is === 'finding' && failsRequests(topic.finding, findings) ? 'failed' : undefined;
 }
+
+const failsRequests = (finding: Finding, findings: readonly Finding[]): boolean =>
+  [finding, ...effectsOf(finding, findings)].some(({ code }) => TRAITS[code].harm === 'requests');

@@ -10,9 +10,9 @@ export const TRAITS = Object.fromEntries(
   ]),
 ) as Readonly<Record<FindingCode, Traits>>;
 
-export function toldAs(finding: Finding): Told {
+export function toldAs(finding: Finding, findings: readonly Finding[] = []): Told {
   const { told } = TRAITS[finding.code];
-  return typeof told === 'function' ? told(finding) : told;
+  return typeof told === 'function' ? told(finding, findings) : told;
 }
 
 /** The findings that explain a shortage, the most telling first. */

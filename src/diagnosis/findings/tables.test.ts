@@ -2,7 +2,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { RULES } from './rules.ts';
 
-const HEADER = '// Generated from the folders by `npx vitest run src/diagnosis/findings/tables.test.ts --update`.\n';
+const HEADER = `// Generated from the folders by \`npx vitest run src/diagnosis/findings/tables.test.ts --update\`.
+// biome-ignore-all assist/source/organizeImports: the list is sorted by code.
+`;
 
 const codes = readdirSync(new URL('.', import.meta.url), { withFileTypes: true })
   .filter((entry) => entry.isDirectory())

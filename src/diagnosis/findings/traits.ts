@@ -45,7 +45,7 @@ export interface Traits {
   /** It comes and goes with each attempt. If it counted as an effect at once, two problems would take turns in the caption. */
   isFleeting: boolean;
   /** Its part in the caption, which may depend on its figures. */
-  told: Told | ((finding: Finding) => Told);
+  told: Told | ((finding: Finding, findings: readonly Finding[]) => Told);
   /** Returns true if it says more than this story, and so takes the caption from it. */
   outranksStory(finding: Finding, story: StoryView): boolean;
   /** Returns true if another of the findings speaks for it in the caption. */

@@ -1,8 +1,11 @@
-import type { RequestEnd } from '../../../protocol/finding.ts';
+import type { Finding, RequestEnd } from '../../../protocol/finding.ts';
 import type { OwnTraits } from '../traits.ts';
 
 export const traits: OwnTraits = {
-  told: ({ figures, code }) => (code === 'request-failed' && isUsersMistake(figures.end) ? 'as-answer' : 'as-symptom'),
+  told: ({ code, figures }, findings) =>
+    code === 'request-failed' && (isUsersMistake(figures.end) || isUnrelated(figures.end, findings))
+      ? 'as-answer'
+      : 'as-symptom',
 };
 
 /** Returns true for a failure that no fault of the cluster can account for. */
@@ -10,3 +13,7 @@ const isUsersMistake = (end: RequestEnd): boolean =>
   end.is === 'refused'
     ? end.refusal.is === 'other-port' || end.refusal.is === 'loopback'
     : ['name-outside', 'name-apart', 'default-bridge', 'loopback'].includes(end.is);
+
+/** Returns true if the worst problem is about another service than the one that was called. */
+const isUnrelated = (end: RequestEnd, [worst]: readonly Finding[]): boolean =>
+  'service' in end && worst?.subject.kind === 'service' && worst.subject.name !== end.service;

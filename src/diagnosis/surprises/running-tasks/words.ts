@@ -6,7 +6,7 @@ export function runningTasksText({ difference, task, hasOthers, ...surprise }: R
   const nodes = listOf(surprise.nodes);
   if (difference === 'twice')
     return hasOthers
-      ? t`${task} and other tasks run twice, because the leader cannot stop the old copies on ${nodes}.`
+      ? t`${task} and other tasks run twice, because the leader cannot stop the old copies.`
       : t`${task} runs twice, because the leader cannot stop the old copy on ${nodes}.`;
   return hasOthers
     ? t`Tasks have died on ${nodes}, and only a leader could replace them.`

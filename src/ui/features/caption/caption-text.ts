@@ -40,30 +40,24 @@ export function captionOf(snapshot: Snapshot, reader: Reader): Caption {
   const { followed, report, stepBeganAt } = reader;
   const choice = chooseCaption({ ...snapshot, isFollowing: followed !== null, reportAt: report?.at, stepBeganAt });
   const { topic, story, offer, told } = choice;
-  const text = withSecondLine(describe(choice, snapshot, reader), choice, snapshot.findings ?? []);
+  const words = WORDS[topic.is] as Words<Topic['is']>;
+  const text = withSecondLine(words(topic, snapshot, reader), choice, snapshot.findings ?? []);
   return { ...text, topic: topic.is, story, offer, told };
 }
 
-function describe({ topic }: CaptionChoice, snapshot: Snapshot, reader: Reader): CaptionText {
-  switch (topic.is) {
-    case 'held-messages':
-      return describeHold(snapshot, reader.view === 'raft' && reader.hasMoves, reader.isPlaying);
-    case 'followed-request':
-      return stepCaption(reader.followed!, snapshot);
-    case 'request':
-      return typedCaption(topic.request, snapshot);
-    case 'story':
-      return { ...describeStory(topic.story, reader), why: subjectOf(topic.story) };
-    case 'finding':
-      return describeFinding(topic.finding, snapshot.findings!);
-    case 'report':
-      return say(reader.report!.headline, reader.report!.lead);
-    case 'healthy':
-      return describeHealthy(snapshot, reader);
-    case 'nothing':
-      return say('');
-  }
-}
+type Words<Name extends Topic['is']> = (topic: Topic & { is: Name }, snapshot: Snapshot, reader: Reader) => CaptionText;
+
+const WORDS: { [Name in Topic['is']]: Words<Name> } = {
+  'held-messages': (_, snapshot, { view, hasMoves, isPlaying }) =>
+    describeHold(snapshot, view === 'raft' && hasMoves, isPlaying),
+  'followed-request': (_, snapshot, { followed }) => stepCaption(followed!, snapshot),
+  request: ({ request }, snapshot) => typedCaption(request, snapshot),
+  story: ({ story }, _, reader) => ({ ...describeStory(story, reader), why: subjectOf(story) }),
+  finding: ({ finding }, { findings }) => describeFinding(finding, findings!),
+  report: (_, __, { report }) => say(report!.headline, report!.lead),
+  healthy: (_, snapshot, reader) => describeHealthy(snapshot, reader),
+  nothing: () => say(''),
+};
 
 /** While virtual time plays, a step leaves time for only its first sentence. A real swarm cannot be paused to read on. */
 function describeStory(story: StoryView, { level, isPlaying, isWatched, eventWithId }: Reader): CaptionText {
