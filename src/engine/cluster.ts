@@ -63,6 +63,7 @@ import type { Image } from './runtime/container.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
 import { familiarName, imageOf, initialRegistry, parseReference } from './runtime/registry.ts';
+import { DataLedger, type DataLedgerState } from './runtime/slot-data/data-ledger.ts';
 import { httpGet } from './runtime/sockets.ts';
 import {
   type HighlightState,
@@ -88,6 +89,7 @@ export interface ClusterState {
   rejected: number[];
   commands: CommandsView;
   inference: InferenceState;
+  slotData: DataLedgerState;
   highlights: HighlightState;
   recentMessages: RecentMessagesState;
   start: Start;
@@ -140,6 +142,7 @@ export class Cluster {
   readonly probePause: ProbePause;
   readonly inference: Inference;
   observer: Observer | null = null;
+  private readonly dataLedger: DataLedger;
   private readonly recentMessages: RecentMessages;
   private readonly connections: Connections;
   private readonly state: ClusterState;
@@ -160,6 +163,7 @@ export class Cluster {
       reply: (reply) => this.replies.push(reply),
     });
     this.inference = new Inference(this, state.inference);
+    this.dataLedger = new DataLedger(state.slotData, (name) => this.byName.get(name)!.runtime);
     this.machines = state.machines.map((machine) => this.assemble(machine));
     this.probePause = new ProbePause(this.kernel, this.hardware, () => this.machines.map(({ network }) => network.db));
     this.builder = new SnapshotBuilder(this);
@@ -212,6 +216,7 @@ export class Cluster {
       rejected: [],
       commands: NO_COMMANDS,
       inference: initialInference(),
+      slotData: new Map(),
       highlights: initialHighlights(),
       recentMessages: initialRecentMessages(),
       formedAt: 0,
@@ -724,6 +729,7 @@ export class Cluster {
     const machine = new Machine(this.kernel, this.hardware, this.fabric, state, {
       library: this.library,
       inference: this.inference,
+      dataLedger: this.dataLedger,
       get epochMs() {
         return world.epochMs;
       },

@@ -43,6 +43,7 @@ import type { OutsideStorage } from './runtime/outside-storage.ts';
 import type { RegistryUsers } from './runtime/registry-access.ts';
 import { initialRuntime, Runtime, type RuntimeState } from './runtime/runtime.ts';
 import type { RuntimeResult } from './runtime/runtime-host.ts';
+import type { DataLedger } from './runtime/slot-data/data-ledger.ts';
 import { initialTaskExecutor, TaskExecutor, type TaskExecutorState } from './runtime/task-executor.ts';
 import { LOG_DRIVERS } from './runtime/validate-logging.ts';
 import type { NodeDescription } from './store/objects.ts';
@@ -68,6 +69,7 @@ export interface MachineState {
 export interface MachineOutlet {
   readonly library: ImageLibrary;
   readonly inference: Inference;
+  readonly dataLedger: DataLedger;
   readonly epochMs: number;
   readonly preVote: boolean;
   /** The value of `Start.lenientJoins`. */
@@ -188,6 +190,7 @@ export class Machine {
       storePush: (name, image) => outlet.storePush(name, image),
       isDiskFull: () => hardware.machine(name).disk.full,
       inference: outlet.inference,
+      dataLedger: outlet.dataLedger,
       noOwnPages: outlet.noOwnPages,
       swarmStore: () => this.swarm.manager?.store ?? null,
       operationDone: (token, result) => this.operationDone(token, result),
@@ -303,6 +306,7 @@ export class Machine {
     if (what === 'raft') return this.hardware.wipeDisk(this.name, (key) => key.startsWith('raft.'));
     this.hardware.wipeDisk(this.name);
     delete this.hardwareState.firewall;
+    this.outlet.dataLedger.diskLost(this.name);
     Object.assign(this.runtime.state, initialRuntime(), { registry: this.runtime.state.registry });
     this.state.dockerd.disk = newDockerdDisk(this.kernel.random('daemons'), this.kernel.now);
   }
@@ -311,6 +315,7 @@ export class Machine {
   powerOff(): void {
     this.kernel.begin('machine.power-off', this.name, [`machine:${this.name}`], {});
     this.hardware.silence(this.name, this.kernel.cause);
+    this.runtime.losingPower();
     this.hardware.powerOff(this.name);
     this.fabric.machineGone(this.name);
     this.halt();

@@ -14,6 +14,7 @@ import {
   type Program,
   type ProgramContext,
   SERVER_EXITED,
+  type ServerRecords,
 } from '../engine/runtime/program.ts';
 import { saysAbsent } from '../lib/says-absent.ts';
 import type { HeldData } from '../protocol/snapshot.ts';
@@ -266,6 +267,11 @@ export function ownPageOf(container: Container): string | undefined {
 export function heldBy(container: Container): HeldData | undefined {
   const server = serverIn(container);
   return server?.state ? programNamed(server.name).holds?.(server.state) : undefined;
+}
+
+export function recordsOf(container: Container): ServerRecords | undefined {
+  const server = serverIn(container);
+  return server?.state ? programNamed(server.name).records?.(server.state) : undefined;
 }
 
 export const MAIN_SHELL = 'main-shell';

@@ -16,11 +16,11 @@ import { exampleRequests } from './examples/example-requests.ts';
 import { visitsOf } from './examples/visits.ts';
 import { excusesCheck } from './excused-checks.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
-import { heldBy, ownPageOf, runsServer, runsStandIn } from './launch.ts';
+import { heldBy, ownPageOf, recordsOf, runsServer, runsStandIn } from './launch.ts';
 import { programNamed, unreplicatedData } from './program-registry.ts';
 import { programFor } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';
-import { dataIn } from './servers/stored-data.ts';
+import { dataIn, isDataFile, recordsIn } from './servers/stored-data.ts';
 
 export const imageLibrary: ImageLibrary = {
   repositories: knownRepositories(),
@@ -52,6 +52,9 @@ export const imageLibrary: ImageLibrary = {
   excusesCheck,
   dataIn,
   heldBy,
+  recordsOf,
+  recordsIn,
+  isDataFile,
   visitsOf,
   inferWiring,
   exampleRequests,

@@ -7,6 +7,7 @@ import type { ApiMethod } from './api.ts';
 import type { EventId, Micros } from './events.ts';
 import type { Fault } from './faults.ts';
 import type { DropDetail } from './hop-rules.ts';
+import type { MissingData } from './missing-data.ts';
 import type { DropReason, FlowFailureReason, FlowGoal, Hop } from './network-view.ts';
 import type {
   AllocationFailure,
@@ -318,7 +319,8 @@ export type PullRefusal = 'no-login' | 'wrong-login' | 'platform';
 
 /** The container runtime of one host. `name` is the container's full name. */
 export interface RuntimePayloads {
-  'container.started': { name: string; image: string };
+  /** `missing` is the data that the previous container of its task's slot held, and that this one lacks. */
+  'container.started': { name: string; image: string; missing?: MissingData };
   /** `log` has its last lines. `failedCheck` is the output of the health check that made it unhealthy. */
   'container.exited': {
     name: string;

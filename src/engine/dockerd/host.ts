@@ -139,6 +139,7 @@ export type RuntimeHost = Pick<
   | 'exec'
   | 'execInput'
   | 'filesOf'
+  | 'watchData'
   | 'networkFileOf'
   | 'writeHostFiles'
   | 'update'

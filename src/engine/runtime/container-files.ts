@@ -22,6 +22,8 @@ export interface FileNode {
   gone?: true;
   /** The target of a symbolic link. */
   link?: string;
+  /** An exec or `docker cp` has written it. */
+  byUser?: true;
 }
 
 /** Files by path, relative to the tree's own root `/`. Parent directories need no node. */
@@ -93,6 +95,7 @@ export class ContainerFiles {
   private readonly mounted: MountedTrees;
   private readonly now: Micros;
   private readonly imageFiles: ImageFiles;
+  private isUsers = false;
 
   constructor(container: FileOwner, mounted: MountedTrees, now: Micros, imageFiles: ImageFiles) {
     this.container = container;
@@ -103,6 +106,12 @@ export class ContainerFiles {
       texts ??= imageFiles();
       return texts;
     };
+  }
+
+  /** Marks the files that are written through this view from now on as the user's. */
+  asUser(): this {
+    this.isUsers = true;
+    return this;
   }
 
   /** Normalizes a path: absolute, without `.`, `..` or double slashes. */
@@ -241,7 +250,12 @@ export class ContainerFiles {
     if (!location) return refused(READ_ONLY);
     const { gone: _, ...node } = file ?? { mode: FILE_MODE, uid: '0', gid: '0', text: '' };
     const before = append ? (node.text ?? '') : '';
-    location.tree[location.path] = { ...node, text: before + text, writtenAt: this.now };
+    location.tree[location.path] = {
+      ...node,
+      text: before + text,
+      writtenAt: this.now,
+      ...(this.isUsers && { byUser: true }),
+    };
     return WRITTEN;
   }
 

@@ -234,6 +234,8 @@ export interface ProcessState {
   program: { name: string; state: unknown };
   /** The token under which its output and exit are reported. Null for the main process. */
   token: string | null;
+  /** True for the process of an exec, which a health check is not. */
+  isExec?: true;
   /** Variables in addition to the container's. */
   env: readonly string[];
   /** Its working directory, if it differs from the container's. */

@@ -9,7 +9,7 @@ import type { ExampleName, StartRequest } from '../../protocol/start.ts';
 import type { Service } from '../store/objects.ts';
 import type { Container, ContainerConfig, Image, ProcessState } from './container.ts';
 import type { FileNode } from './container-files.ts';
-import type { Program } from './program.ts';
+import type { Program, RecordCounts, ServerRecords } from './program.ts';
 import type { ImageReference } from './registry.ts';
 import type { ServiceFacts, Wiring } from './wiring.ts';
 
@@ -73,6 +73,12 @@ export interface ImageLibrary {
   dataIn(files: readonly (readonly [path: string, file: FileNode])[]): VolumeContents;
   /** Counts the data of the container's server. */
   heldBy(container: Container): HeldData | undefined;
+  /** Counts the records of the container's server, and names their file. */
+  recordsOf(container: Container): ServerRecords | undefined;
+  /** Counts the records in the text of a server's data file. */
+  recordsIn(text: string): RecordCounts;
+  /** Returns false for a server's own files, and for logs and pid files that the user has not written. */
+  isDataFile(path: string, isByUser: boolean): boolean;
   /** Returns the visits of a service with these labels, or null if they depend on an image that is unknown. */
   visitsOf(image: Image | null, labels: ContainerConfig['labels']): readonly Visit[] | null;
   /** Infers the ports and calls of stand-ins. `before` is the last result. */

@@ -180,7 +180,8 @@ export class ProcessContext implements ProgramContext {
 
   get files(): ContainerFiles {
     const { container, config } = this;
-    return this.services.host.files(config === container.config ? container : { ...container, config });
+    const files = this.services.host.files(config === container.config ? container : { ...container, config });
+    return this.process.isExec ? files.asUser() : files;
   }
 
   enter(path: string): void {

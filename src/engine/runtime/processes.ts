@@ -50,13 +50,14 @@ export class Processes {
     program: Program,
     argv: readonly string[],
     token: string | null,
-    options: ExecOptions = ALONE,
+    options: ExecOptions & Pick<ProcessState, 'isExec'> = ALONE,
   ): ProcessState {
     const number = token === null ? 0 : container.nextProcess++;
     const process: ProcessState = {
       number,
       program: { name: program.name, state: null },
       token,
+      ...(options.isExec && { isExec: true }),
       env: options.env,
       ...(options.workingDir && { folder: options.workingDir }),
       ...(options.user && { user: options.user }),

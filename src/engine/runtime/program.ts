@@ -121,6 +121,20 @@ export type LaunchResult = 'foreground' | 'background' | 'skipped' | 'not found'
 /** The kind of the shell's timer that reports a server's exit. The exit code follows it. */
 export const SERVER_EXITED = 'server-exited/';
 
+/** The records of a server, counted in each unit that it has. `item` counts the elements of lists. */
+export type RecordCounts = Partial<Record<'row' | 'table' | 'item' | 'key', number>>;
+
+/** The records in a server's memory. */
+export interface ServerRecords {
+  counts: RecordCounts;
+  /** The file to which it saves them. */
+  path: string;
+  /** Its lists are used as queues. */
+  isQueue?: boolean;
+  /** The records that its init scripts have created. */
+  seeded?: RecordCounts | undefined;
+}
+
 export interface Program<State = unknown> {
   readonly name: string;
   /** True if it only waits for requests once it has started, so that a copy of its process needs no timers. */
@@ -137,6 +151,8 @@ export interface Program<State = unknown> {
   start(context: ProgramContext, argv: readonly string[]): State;
   /** Counts its data for the snapshot, without changing anything. */
   holds?(state: State): HeldData | undefined;
+  /** Counts its records for the comparison with the next task of its slot, without changing anything. */
+  records?(state: State): ServerRecords | undefined;
   timer?(context: ProgramContext, state: State, kind: string): void;
   /** Handles a request on a listening port. The program answers with `sockets.respond`. */
   request?(context: ProgramContext, state: State, incoming: IncomingRequest): void;

@@ -9,6 +9,7 @@ import type { ImageLibrary } from './image-library.ts';
 import type { OutsideStorage } from './outside-storage.ts';
 import type { ProcessNetwork } from './program.ts';
 import type { RegistryUsers } from './registry-access.ts';
+import type { DataLedger } from './slot-data/data-ledger.ts';
 import type { WiringSource } from './wiring.ts';
 
 export type RuntimeError = { kind: 'not-found' | 'conflict' | 'invalid' | 'no-space'; message: string };
@@ -42,6 +43,8 @@ export interface RuntimeHost {
   readonly nfs?: NfsMounts;
   /** Absent where there is no swarm. */
   readonly inference?: WiringSource;
+  /** Absent where there is no swarm. */
+  readonly dataLedger?: DataLedger;
   /** The value of `Start.noOwnPages`. */
   readonly noOwnPages?: boolean | undefined;
   readonly outside: OutsideStorage;

@@ -309,9 +309,11 @@ export class Runtime {
     container.exitCode = 0;
     container.oomKilled = false;
     container.health = { status: container.config.health ? 'starting' : 'none', failingStreak: 0 };
+    const lacked = this.host.dataLedger?.starting(this.machine, container);
     this.kernel.begin('container.started', this.machine, this.objectsOf(container), {
       name: container.config.name,
       image: container.config.image,
+      ...(lacked && { missing: lacked }),
     });
     this.mounts.report(container, 'mount');
     this.event(container, 'start');
@@ -330,6 +332,7 @@ export class Runtime {
 
   private launch(container: Container, image: Image, { program, argv }: Pick<MainProcess, 'program' | 'argv'>): void {
     const { id, run } = container;
+    if (program.records || container.config.mounts.some(({ readOnly }) => !readOnly)) this.watchData(container);
     const process = this.runsHere(container, image)
       ? this.processes.start(container, program, argv, null)
       : this.processes.start(
@@ -552,13 +555,9 @@ export class Runtime {
       this.host.output(token, 'stdout', `${problem}\r\n`);
       return this.host.operationDone(token, { ok: true, value: 126 });
     }
-    const process = this.processes.start(
-      container,
-      this.library.commandProgram,
-      starting.argv,
-      token,
-      starting.options,
-    );
+    this.watchData(container);
+    const options = { ...starting.options, isExec: true } as const;
+    const process = this.processes.start(container, this.library.commandProgram, starting.argv, token, options);
     for (const text of starting.early) this.processes.input(container, process, text);
   }
 
@@ -573,6 +572,20 @@ export class Runtime {
       if (isUp(container)) this.ended(container, 0);
       if (container.taskId) this.removed(container.id, 'daemon-stop', true);
     }
+  }
+
+  /** Reports that a container may come to hold data, which the next task of its slot would then be compared with. */
+  watchData(container: Container): void {
+    if (isUp(container)) this.host.dataLedger?.watch(this.machine, container);
+  }
+
+  /** Takes stock of the running containers' data at the moment of a power loss. */
+  losingPower(): void {
+    for (const container of this.state.containers.values()) if (isUp(container)) this.noteData(container);
+  }
+
+  private noteData(container: Container): void {
+    this.host.dataLedger?.ending(container, this.kernel.now);
   }
 
   /** Drops pending operations and their waiters after the daemon has stopped. */
@@ -735,6 +748,7 @@ export class Runtime {
   }
 
   private ended(container: Container, code: number): void {
+    this.noteData(container);
     container.state = 'exited';
     delete container.heldTimers;
     delete container.heldMessages;
@@ -763,6 +777,8 @@ export class Runtime {
   /** Handles a process's exit. It is not called for the main process of a container that is ended from outside. */
   private processEnded(container: Container, process: ProcessState, code: number): void {
     const { token } = process;
+    // The container has already dropped the process, whose state is the server's memory.
+    if (token === null) this.noteData({ ...container, processes: [process] });
     if (token === null) this.noticeEnd(container, code);
     else if (token === COMPANION) this.exited(container.id, container.run, code);
     else if (token.startsWith(PROBE)) this.health.probed(container, code);

@@ -9,7 +9,7 @@
 
 import { MARKER_PREFIX } from '../../docker/behaviour/labels.ts';
 import { milliseconds, seconds } from '../../engine/kernel/time.ts';
-import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
+import type { Program, ProgramContext, RecordCounts } from '../../engine/runtime/program.ts';
 import { type AppRequest, textRequest, textResponse } from '../../engine/runtime/sockets.ts';
 import { MYSQL_SOCKET, mysqlError } from '../../lib/clients/mysql.ts';
 import { loginLine, type SqlAnswer } from '../../lib/clients/psql.ts';
@@ -33,6 +33,8 @@ export interface DatabaseState {
   data: ServerData;
   /** The init files that have not run yet. Null once the data directory is initialized. */
   initFiles: string[] | null;
+  /** The records that the init files have created, if they ran in this container. */
+  seeded?: RecordCounts;
   /** The shell of the init script that is running. */
   shell: unknown;
 }
@@ -65,10 +67,9 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
       context.schedule(state.initFiles ? INITIALISE_TIME : START_TIME, CONTINUE);
       return state;
     },
-    holds: (state) =>
-      state?.data.tables.length
-        ? { unit: 'row', count: state.data.tables.reduce((sum, { rows }) => sum + rows.length, 0) }
-        : undefined,
+    holds: (state) => (state?.data.tables.length ? { unit: 'row', count: countsOf(state.data).row } : undefined),
+    records: (state) =>
+      state && !state.initFiles ? { counts: countsOf(state.data), path: state.file, seeded: state.seeded } : undefined,
     timer(context, state, timer) {
       if (!state) return;
       if (timer === CONTINUE) return continueStart(context, kind, state, initShell);
@@ -101,6 +102,10 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
       return endsOnSignal(context, state, signal);
     },
   };
+}
+
+function countsOf({ tables }: ServerData): { row: number; table: number } {
+  return { row: tables.reduce((sum, { rows }) => sum + rows.length, 0), table: tables.length };
 }
 
 function refuse(context: ProgramContext, lines: string, code: number): null {
@@ -175,6 +180,7 @@ function continueStart(context: ProgramContext, kind: DatabaseImage, state: Data
         'swarmscope: the types, constraints and much of the syntax of the init files were not checked.',
       );
     if (state.initFiles) log(kind.initialised);
+    if (state.initFiles) state.seeded = countsOf(state.data);
     state.initFiles = null;
     context.log('stderr', kind.ready(state.port));
     return listen(context, kind, state);

@@ -15,7 +15,7 @@ import { memoized } from '../../lib/memoized.ts';
 import { foreignData, noteOptions, readData, writeData } from './data-file.ts';
 import { imageVersion } from './http-server.ts';
 import { noteEmpty, notePush, type QueueMeter } from './queue-meter.ts';
-import { REDIS_FILE } from './stored-data.ts';
+import { keyCounts, REDIS_FILE } from './stored-data.ts';
 
 type Value = string | string[];
 
@@ -83,12 +83,16 @@ export const redis: Program<RedisState> = {
     if (state.settings.appendonly === 'yes' && query.isWrite) save(context, state);
   },
   holds({ values, lists, backlog }) {
-    const all = Object.values(values);
-    const count = all.reduce((sum, value) => sum + (Array.isArray(value) ? value.length : 0), 0);
+    const { key: keys, item: count } = keyCounts(Object.values(values));
     if (count > 0 || lists === 'popped')
       return { unit: lists === 'read' ? 'item' : 'queued', count, ...(backlog && { backlog }) };
-    return all.length > 0 ? { unit: 'key', count: all.length } : undefined;
+    return keys > 0 ? { unit: 'key', count: keys } : undefined;
   },
+  records: ({ values, lists, settings }) => ({
+    counts: keyCounts(Object.values(values)),
+    path: dumpFile(settings),
+    isQueue: lists !== 'read',
+  }),
   hungUp(_context, state, connection) {
     state.blocked = state.blocked.filter((one) => one.connection !== connection);
   },

@@ -1,10 +1,15 @@
 /** Counts the user's data in a volume. A database's own files are there from its first start, so its rows or keys count instead. */
 import type { FileNode } from '../../engine/runtime/container-files.ts';
+import type { RecordCounts } from '../../engine/runtime/program.ts';
 import type { VolumeContents } from '../../protocol/snapshot.ts';
 import { jsonObject } from './http-server.ts';
 
 export const SQL_FILE = 'swarmscope.json';
 export const REDIS_FILE = 'dump.rdb';
+
+/** These are the files of the simulated servers and package managers, including the pages of tables. */
+const OWN_FILE = /\/(swarmscope\.json[^/]*|dump\.rdb|postgresql\.conf|pg_hba\.conf)$|^\/var\/lib\/misc\/packages$/;
+const RUNTIME_FILE = /^(\/var)?\/run\/|^\/var\/log\/|\.(log|pid|sock)$/;
 
 /** Every snapshot asks again, so a file is parsed only after it has changed. */
 const counted = new WeakMap<FileNode, { text: string | null; contents: VolumeContents | null }>();
@@ -13,20 +18,37 @@ export function dataIn(files: readonly (readonly [path: string, file: FileNode])
   for (const [path, file] of files) {
     if (!path.endsWith(`/${SQL_FILE}`) && !path.endsWith(`/${REDIS_FILE}`)) continue;
     const { text } = file;
-    if (counted.get(file)?.text !== text) counted.set(file, { text, contents: recordsIn(text ?? '') });
+    if (counted.get(file)?.text !== text) counted.set(file, { text, contents: contentsOf(recordsIn(text ?? '')) });
     const { contents } = counted.get(file)!;
     if (contents) return contents;
   }
   return { unit: 'file', count: files.filter(([, { text }]) => text !== null).length };
 }
 
-function recordsIn(text: string): VolumeContents | null {
+function contentsOf({ key, row, table }: RecordCounts): VolumeContents | null {
+  if (key !== undefined) return { unit: 'key', count: key };
+  if (table === undefined) return null;
+  return row ? { unit: 'row', count: row } : { unit: 'table', count: table };
+}
+
+/** Returns no counts for a text that is not a server's data file. */
+export function recordsIn(text: string): RecordCounts {
   const { tables, values } = jsonObject(text) ?? {};
-  if (Array.isArray(values)) return { unit: 'key', count: values.length };
-  if (!Array.isArray(tables)) return null;
-  const rows = tables.reduce<number>(
+  if (Array.isArray(values)) return keyCounts(values.map((entry) => entry?.[1]));
+  if (!Array.isArray(tables)) return {};
+  const row = tables.reduce<number>(
     (sum, table) => sum + (Array.isArray(table?.rows) ? table.rows.length + (Number(table.paged) || 0) : 0),
     0,
   );
-  return rows > 0 ? { unit: 'row', count: rows } : { unit: 'table', count: tables.length };
+  return { row, table: tables.length };
+}
+
+/** Counts the keys of a Redis server, and the elements of those that are lists. */
+export function keyCounts(values: readonly unknown[]): { key: number; item: number } {
+  const item = values.reduce<number>((sum, value) => sum + (Array.isArray(value) ? value.length : 0), 0);
+  return { key: values.length, item };
+}
+
+export function isDataFile(path: string, isByUser: boolean): boolean {
+  return !OWN_FILE.test(path) && (isByUser || !RUNTIME_FILE.test(path));
 }

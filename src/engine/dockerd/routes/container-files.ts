@@ -108,7 +108,8 @@ export const putArchive: Route = {
     if (!files.isFolder(path))
       return daemon.refuse(call, { status: 400, message: 'extraction point is not a directory' });
     const { body } = call.request;
-    const folder = files.resolve(path);
+    const folder = files.asUser().resolve(path);
+    daemon.host.runtime.watchData(container);
     for (const entry of isArchive(body) ? body.entries : []) {
       const target = files.resolve(`${folder === '/' ? '' : folder}/${entry.path}`);
       const written = entry.text === null ? files.makeFolder(target, true) : files.write(target, entry.text);

@@ -1,0 +1,86 @@
+/**
+ * Compares what a slot's previous container held with what a new one can read as it starts, and finds the reason for the
+ * difference. Records come before files, and only the first loss is reported.
+ *
+ * Records are compared by their number, so a key that has fallen back to an older value is not noticed. Neither is a
+ * server that could read the old file but looks for it in another folder.
+ */
+import type { DataUnit, MissingData, MissingReason } from '../../../protocol/missing-data.ts';
+import type { Container } from '../container.ts';
+import type { Runtime } from '../runtime.ts';
+import { type HeldFile, type Holdings, textAt } from './holdings.ts';
+import { placeOf } from './places.ts';
+
+export interface Predecessor {
+  holdings: Holdings;
+  /** The runtime of its host. */
+  runtime: Runtime;
+  /** Its host has lost its disk since. */
+  isWiped: boolean;
+}
+
+export interface Successor {
+  runtime: Runtime;
+  container: Container;
+}
+
+type Loss = Omit<MissingData, 'container' | 'from'>;
+
+/** A loss is counted in the first of these units that shows it. */
+const UNITS = ['row', 'item', 'key', 'table'] as const;
+
+export function lossBetween(old: Predecessor, next: Successor): Loss | null {
+  return lostRecords(old, next) ?? lostFiles(old, next);
+}
+
+function lostRecords(old: Predecessor, next: Successor): Loss | null {
+  const { records } = old.holdings;
+  if (!records) return null;
+  const { counts, saved, seeded = {} } = records;
+  const text = textAt(next.runtime, next.container, records.path);
+  const found = next.runtime.library.recordsIn(text ?? '');
+  const hasOther = Object.values(found).some((count) => count > 0);
+  const apart = text === records.text ? null : whyApart(records, old, next, hasOther);
+  for (const unit of UNITS) {
+    const held = counts[unit] ?? 0;
+    const written = Math.min(held, saved[unit] ?? 0);
+    const isInFile = apart !== null && written > 0;
+    // The init scripts run only in an empty data directory.
+    const fresh = text === null ? (seeded[unit] ?? 0) : 0;
+    const count = isInFile ? written - fresh : held - Math.max(written, apart ? 0 : (found[unit] ?? 0));
+    if (count <= 0) continue;
+    const shown: DataUnit = unit === 'item' && records.isQueue ? 'queued' : unit;
+    return { unit: shown, count, ...(count < held && { isPart: true }), reason: isInFile ? apart : { is: 'memory' } };
+  }
+  return null;
+}
+
+/** It counts the missing files that share the place of the first. */
+function lostFiles(old: Predecessor, next: Successor): Loss | null {
+  const { files } = old.holdings;
+  const missing = files.flatMap((file) => {
+    const text = textAt(next.runtime, next.container, file.path);
+    const reason = text === file.text ? null : whyApart(file, old, next, false);
+    return reason ? { path: file.path, reason } : [];
+  });
+  const [first] = missing;
+  if (!first) return null;
+  const { path, reason } = first;
+  const count = missing.filter((one) => JSON.stringify(one.reason) === JSON.stringify(reason)).length;
+  return { unit: 'file', count, ...(count < files.length && { isPart: true }), ...(count === 1 && { path }), reason };
+}
+
+/** Returns null if the new container has the same storage at the file's path. */
+function whyApart(file: HeldFile, old: Predecessor, next: Successor, hasOther: boolean): MissingReason | null {
+  const { place } = file;
+  if (place.is !== 'named') return place;
+  const { source, target, isShared, createdAt } = place;
+  const own = placeOf(next.runtime, next.container, file.path);
+  const isMounted = own.is === 'named' && own.source === source && own.target === target;
+  if (isShared) return isMounted && own.isShared ? null : { is: 'unmounted', source };
+  if (old.isWiped) return { is: 'wiped', source };
+  if (createdAt !== undefined && old.runtime.state.volumes.get(source)?.createdAt !== createdAt)
+    return { is: 'removed', source };
+  if (old.runtime !== next.runtime) return { is: 'stayed', source, ...(hasOther && { hasOther }) };
+  return isMounted ? null : { is: 'unmounted', source };
+}
