@@ -8,10 +8,12 @@ import type { AllocationFailure } from '../../../protocol/reasons.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
 import { ActionHistory } from './action-history.ts';
 import { ChangeHistory } from './change-history.ts';
+import { DataHistory } from './data-history.ts';
 import { append, type EventRef, objectId, refOf } from './event-ref.ts';
 import { LinkHistory, SLOW_FROM_MS } from './link-history.ts';
 import { MemberHistory } from './member-history.ts';
 import { NodeHistory } from './node-history.ts';
+import { PlacementHistory } from './placement-history.ts';
 import { Proposals } from './proposals.ts';
 import { RaftHistory } from './raft-history.ts';
 import { ServiceHistory } from './service-history.ts';
@@ -38,6 +40,8 @@ export class History {
   readonly services = new ServiceHistory(this.nodes, this.proposals);
   readonly changes = new ChangeHistory(this.proposals);
   readonly members = new MemberHistory();
+  readonly data = new DataHistory();
+  readonly placements = new PlacementHistory(this.services);
   /** When each network was created, by id, and why the allocator could not give it a subnet. */
   readonly networks = new Map<string, EventRef & { unallocated?: AllocationFailure }>();
   /** The nodes that have joined another swarm on the same hosts, by id. */
@@ -93,6 +97,8 @@ export class History {
     if (event.kind === 'manager.leader.started' && this.raft.leaderships.at(-1)?.forced && event.data.knownUpTo)
       this.services.forgetDecisionsAfter(event.data.knownUpTo);
     this.services.note(event, input !== undefined);
+    this.data.note(event);
+    this.placements.note(event);
   }
 
   /** Takes an event of another swarm on the same hosts, of which only the effect on its host matters. */

@@ -1,7 +1,96 @@
+/**
+ * The new tasks of one action were not spread. Either at least three of them, and four in five, went to one node, or they
+ * crowded onto the only Ready nodes while others that work now got none. The cause is the most specific one that agrees with
+ * the scheduler's record for four in five of the tasks.
+ *
+ * It appears once the action has placed all its tasks, so that its figures hold still. The newest action comes first. It is
+ * no surprise while no other node could take a task: in a swarm of one, or beside nodes that are Down or were just drained.
+ *
+ * Limits: without one common cause there is no surprise. In a turn too large to trace in full, a decision without detail
+ * counts like the traced one before it, and only the first 64 rejected nodes are known.
+ */
+import type { NodeView } from '../../../protocol/snapshot.ts';
 import type { PlacementSurprise } from '../../../protocol/surprise.ts';
+import { type Batch, ONE_ACTION, type Share, type Support } from '../../facts/history/placement-history.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import type { Found } from '../../findings/rule.ts';
 
-export function comparePlacement(_situation: Situation, _found: Found): PlacementSurprise[] {
-  return [];
+const FEWEST_TASKS = 3;
+const NEARLY_ALL = 0.8;
+
+type Crowding = Pick<PlacementSurprise, 'nodes' | 'count'> & { support: Support };
+
+export function comparePlacement(situation: Situation): PlacementSurprise[] {
+  const { placements, quietUpTo } = situation.history;
+  return placements.batches
+    .filter((batch) => batch.first.id > quietUpTo && batch.whole.count >= FEWEST_TASKS && isComplete(batch, situation))
+    .flatMap((batch) => surpriseOf(batch, situation) ?? [])
+    .reverse();
+}
+
+/** Only the newest batch can still grow. */
+function isComplete(batch: Batch, { now, history }: Situation): boolean {
+  if (batch !== history.placements.batches.at(-1)) return true;
+  const isUpdating = (id: string): boolean =>
+    ['updating', 'rollback_started'].includes(history.services.services.get(id)?.update?.state ?? '');
+  return now - batch.lastAt >= ONE_ACTION && ![...batch.serviceIds].some(isUpdating);
+}
+
+function surpriseOf(batch: Batch, situation: Situation): PlacementSurprise | null {
+  const { nodes } = situation.snapshot;
+  const crowding = onOneNode(batch, nodes) ?? onReadyNodes(batch, nodes);
+  const services = crowding ? [...batch.serviceIds].flatMap((id) => situation.serviceWithId(id)?.name ?? []) : [];
+  if (!crowding || services.length === 0) return null;
+  const { support, ...figures } = crowding;
+  return {
+    is: 'placement',
+    id: `placement ${batch.first.id}`,
+    since: batch.first.at,
+    event: support.event,
+    services,
+    ...figures,
+    total: batch.whole.count,
+    cause: support.cause,
+  };
+}
+
+function onOneNode({ nodes: shares, whole, origins }: Batch, nodes: readonly NodeView[]): Crowding | null {
+  const least = NEARLY_ALL * whole.count;
+  for (const [name, share] of shares) {
+    const support = share.count >= least && commonCause(share, least);
+    const isAlternative = ({ machine, state, availability }: NodeView): boolean =>
+      machine !== name && state === 'ready' && (availability === 'active' || !origins.has(machine));
+    if (support && nodes.some(isAlternative)) return { nodes: [name], count: share.count, support };
+  }
+  return null;
+}
+
+function onReadyNodes(batch: Batch, nodes: readonly NodeView[]): Crowding | null {
+  const { nodes: shares, whole, ranked, mostCandidates, unready } = batch;
+  if (unready.size === 0 || whole.count <= shares.size || mostCandidates > shares.size) return null;
+  const support = commonCause(whole, whole.count);
+  const wasAvoided = ({ machine, state, availability }: NodeView): boolean =>
+    state === 'ready' && availability === 'active' && unready.has(machine) && !shares.has(machine);
+  if (!support || [...ranked].some((name) => !shares.has(name)) || !nodes.some(wasAvoided)) return null;
+  const names = [...shares.keys()].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  return { nodes: names, count: whole.count, support };
+}
+
+/** Several causes can agree with the same decisions, and the earliest in this list is given. */
+const SPECIFIC_FIRST: readonly PlacementSurprise['cause']['is'][] = [
+  'reconnected',
+  'ready',
+  'active',
+  'available',
+  'constraint',
+  'resources',
+  'filters',
+  'preference',
+  'fewest-of-service',
+  'fewest',
+];
+
+function commonCause({ causes }: Share, least: number): Support | undefined {
+  return [...causes.values()]
+    .filter(({ count, event }) => count >= least && event !== 0)
+    .sort((a, b) => SPECIFIC_FIRST.indexOf(a.cause.is) - SPECIFIC_FIRST.indexOf(b.cause.is))[0];
 }

@@ -1,0 +1,141 @@
+/**
+ * Groups the scheduler's recent decisions by action, and counts where their tasks went and why. The first decision after a
+ * fault, a new leader or a command that changes a service or a node begins a batch, unless it follows the previous decision at once. Global tasks
+ * and the restarts of failed tasks are left out.
+ */
+import type { EventId, EventKind, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
+import type { PlacementCause } from '../../../protocol/surprise.ts';
+import { type Reading, readingsOf, unavailability, unreadyNodes } from '../placement-causes.ts';
+import { append, type EventRef, objectId, refOf, SECOND } from './event-ref.ts';
+import type { ServiceHistory } from './service-history.ts';
+import { predecessorOf } from './task-record.ts';
+
+/** The decisions that agree with a cause. `event` is the first that it decided, and 0 until there is one. */
+export interface Support {
+  cause: PlacementCause;
+  count: number;
+  event: EventId;
+}
+
+/** Some of a batch's decisions, and their causes in the order in which they appeared. */
+export interface Share {
+  count: number;
+  causes: Map<string, Support>;
+}
+
+export interface Batch {
+  first: EventRef;
+  lastAt: Micros;
+  serviceIds: Set<string>;
+  /** All of its decisions, with the ways in which other nodes were unavailable. */
+  whole: Share;
+  /** The decisions for each node, by host name. */
+  nodes: Map<string, Share>;
+  /** The nodes that were ranked for any of its tasks, and the most that passed the filters at once. */
+  ranked: Set<string>;
+  mostCandidates: number;
+  /** The nodes that were rejected for not being Ready. */
+  unready: Set<string>;
+  /** The nodes of the tasks that it replaces. */
+  origins: Set<string>;
+}
+
+/** Decisions that follow each other faster than this belong to one action. */
+export const ONE_ACTION: Micros = SECOND;
+const RECENT_BATCHES = 4;
+
+const OPENERS: ReadonlySet<EventKind> = new Set([
+  'service.created',
+  'service.updated',
+  'service.rolled-back',
+  'service.removed',
+  'node.updated',
+  'node.removed',
+  'node.joined',
+  'swarm.leave',
+  'input.fault',
+  'input.firewall',
+  'manager.leader.started',
+]);
+
+type Decision = EventOf<'scheduler.decision'>;
+
+export class PlacementHistory {
+  /** Oldest first. */
+  readonly batches: Batch[] = [];
+  readonly #services: ServiceHistory;
+  #hasNewAction = false;
+  /** The latest decision with detail, and what was read from it. */
+  #traced: { key: string; own: Reading[]; shared: Reading[] } | null = null;
+
+  constructor(services: ServiceHistory) {
+    this.#services = services;
+  }
+
+  note(event: TraceEvent): void {
+    if (OPENERS.has(event.kind)) this.#hasNewAction = true;
+    if (event.kind !== 'scheduler.decision' || event.data.preassigned) return;
+    const task = this.#services.tasks.get(objectId(event, 'task') ?? '');
+    const before = task && !task.opensSlot ? predecessorOf(task) : undefined;
+    if (before?.failure && !task?.isOfUpdate) return;
+    const batch = this.#batchFor(event);
+    if (before?.node) batch.origins.add(before.node);
+    this.#count(batch, event);
+  }
+
+  #batchFor(event: Decision): Batch {
+    const last = this.batches.at(-1);
+    const batch = last && (!this.#hasNewAction || event.at - last.lastAt < ONE_ACTION) ? last : emptyBatch(event);
+    if (batch !== last) append(this.batches, batch, RECENT_BATCHES);
+    this.#hasNewAction = false;
+    batch.lastAt = event.at;
+    return batch;
+  }
+
+  /** Once the tracing budget is used up, a decision counts like the last traced one of the same search and node. */
+  #count(batch: Batch, event: Decision): void {
+    const { id, at, data } = event;
+    const serviceId = objectId(event, 'service') ?? '';
+    const key = `${at} ${serviceId} ${data.node}`;
+    if (data.ranking) {
+      const shared = unavailability(data).map((cause) => ({ cause, isDecisive: true }));
+      this.#traced = { key, own: readingsOf(data), shared };
+    }
+    const { own = [], shared = [] } = this.#traced?.key === key ? this.#traced : {};
+    const share = batch.nodes.get(data.node) ?? emptyShare();
+    batch.nodes.set(data.node, share);
+    addTo(share, own, id);
+    addTo(batch.whole, shared, id);
+    batch.serviceIds.add(serviceId);
+    batch.mostCandidates = Math.max(batch.mostCandidates, data.candidates);
+    for (const [name] of data.ranking ?? []) batch.ranked.add(name);
+    for (const name of unreadyNodes(data)) batch.unready.add(name);
+  }
+}
+
+const emptyShare = (): Share => ({ count: 0, causes: new Map() });
+
+function emptyBatch(first: EventRef): Batch {
+  return {
+    first: refOf(first),
+    lastAt: first.at,
+    serviceIds: new Set(),
+    whole: emptyShare(),
+    nodes: new Map(),
+    ranked: new Set(),
+    mostCandidates: 0,
+    unready: new Set(),
+    origins: new Set(),
+  };
+}
+
+function addTo(share: Share, readings: readonly Reading[], event: EventId): void {
+  share.count++;
+  for (const { cause, isDecisive } of readings) {
+    const key = JSON.stringify(cause);
+    const support = share.causes.get(key) ?? { cause, count: 0, event: 0 };
+    share.causes.set(key, support);
+    support.count++;
+    if (isDecisive) support.event ||= event;
+  }
+}

@@ -1,0 +1,74 @@
+/** Reads from a traced decision of the scheduler why the task went to its node and not to another. */
+import type { RejectedNode } from '../../protocol/event-payloads.ts';
+import type { EventOf } from '../../protocol/events.ts';
+import type { NodeRejection } from '../../protocol/reasons.ts';
+import { TRACED_REJECTIONS } from '../../protocol/scheduler-limits.ts';
+import type { PlacementCause } from '../../protocol/surprise.ts';
+import { decidingRule } from './decision-figures.ts';
+
+type Assignment = EventOf<'scheduler.decision'>['data'];
+
+/** A cause that agrees with a decision. It is not `isDecisive` if another node was just as good by that measure. */
+export interface Reading {
+  cause: PlacementCause;
+  isDecisive: boolean;
+}
+
+/** Returns the causes that agree with a decision, the most specific first. A decision without detail has none. */
+export function readingsOf(data: Assignment): Reading[] {
+  if (!data.ranking) return [];
+  const rule = decidingRule(data);
+  if (rule === 'only') return exclusions(data).map((cause) => ({ cause, isDecisive: true }));
+  if (rule === 'preference') return [{ cause: { is: 'preference' }, isDecisive: true }];
+  const own = data.ranking.find(([name]) => name === data.node);
+  const isLeast = (key: 2 | 3): boolean => own !== undefined && data.ranking!.every((other) => own[key] <= other[key]);
+  const readings: Reading[] = [];
+  if (isLeast(2)) readings.push({ cause: { is: 'fewest-of-service' }, isDecisive: rule === 'serviceTasks' });
+  if (isLeast(3)) readings.push({ cause: { is: 'fewest' }, isDecisive: rule === 'allTasks' });
+  return readings;
+}
+
+/** Returns the causes that account for every rejected node, if all of those were unavailable. */
+export function unavailability(data: Assignment): PlacementCause[] {
+  const { filters = {}, refused = [] } = data;
+  if (Object.keys(filters).join() !== 'ready') return [];
+  // The list of rejected nodes may be only a sample.
+  const states = new Set(refused.length < TRACED_REJECTIONS ? refused.map((node) => stateOf(codeOf(node))) : ['']);
+  const areAll = (...allowed: string[]): boolean => [...states].every((state) => allowed.includes(state));
+  const causes: PlacementCause[] = [];
+  if (states.has('unknown') && areAll('unknown', 'down', 'disconnected')) causes.push({ is: 'reconnected' });
+  if (areAll('unknown', 'down', 'disconnected')) causes.push({ is: 'ready' });
+  if (areAll('inactive')) causes.push({ is: 'active' });
+  return [...causes, { is: 'available' }];
+}
+
+/** Returns the names of the rejected nodes that were not Ready. */
+export function unreadyNodes({ refused = [] }: Assignment): string[] {
+  return refused.filter((node) => codeOf(node)?.code === 'not-ready').map(([name]) => name);
+}
+
+const codeOf = ([, , , , [first]]: RejectedNode): NodeRejection | undefined => first;
+
+const stateOf = (rejection: NodeRejection | undefined): string =>
+  rejection?.code === 'not-ready' ? rejection.state : 'inactive';
+
+/** A node that an earlier task of the batch has filled is among the `candidates`, and the trace does not say why it is out. */
+function exclusions(data: Assignment): PlacementCause[] {
+  if (data.candidates > 1) return [{ is: 'filters' }];
+  if (Object.keys(data.filters ?? {}).length === 0) return [];
+  return [...unavailability(data), ...unmetRequirement(data), { is: 'filters' }];
+}
+
+function unmetRequirement({ filters = {}, refused = [], requirements = [] }: Assignment): PlacementCause[] {
+  const failed = Object.keys(filters).filter((filter) => filter !== 'ready');
+  if (failed.join() === 'resources') return [{ is: 'resources' }];
+  if (failed.join() !== 'constraints') return [];
+  const [only, ...more] = requirements.filter((one) => one.code === 'constraint');
+  if (only && more.length === 0) return [{ is: 'constraint', expression: only.expression.replaceAll(' ', '') }];
+  const [expression, ...others] = new Set(
+    refused.map(codeOf).flatMap((one) => (one?.code === 'constraint' ? one.key + one.operator + one.value : [])),
+  );
+  return expression && others.length === 0 && refused.length < TRACED_REJECTIONS
+    ? [{ is: 'constraint', expression }]
+    : [];
+}
