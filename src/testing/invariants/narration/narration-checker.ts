@@ -13,6 +13,7 @@ import { type Observation, SECOND } from './observation.ts';
 import { checkPace } from './pace.ts';
 import { checkFindings } from './sound-findings.ts';
 import { checkStory } from './sound-stories.ts';
+import { checkSurprises } from './sound-surprises.ts';
 import { StabilityChecker } from './stability.ts';
 import { checkTermination } from './termination.ts';
 import { TrueState } from './true-state.ts';
@@ -48,6 +49,7 @@ export class NarrationChecker {
       checkCauses,
       checkFindings,
       checkStory,
+      checkSurprises,
       checkDurations,
       (observation) => completeness.check(observation),
       checkTermination,
@@ -60,7 +62,8 @@ export class NarrationChecker {
     if (this.changes >= EVENTS_PER_LOOK || this.cluster.now >= this.nextLookAt) this.look();
   }
 
-  private look(): void {
+  /** Checks the present moment. Throws `Violation`. */
+  look(): void {
     const { cluster, trace } = this;
     this.changes = 0;
     this.nextLookAt = cluster.now + Math.max(SHORTEST_INTERVAL, (cluster.now - trace.lastChangeAt) / 4);

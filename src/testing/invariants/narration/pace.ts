@@ -4,7 +4,8 @@ import type { Narration } from './observation.ts';
 
 /** `followed` comes from a diagnosis that has been asked all along, and `rebuilt` from one that is asked for the first time. */
 export function checkPace(followed: Narration, rebuilt: Narration): void {
-  const parts = ({ story, findings }: Narration): string[] => [story, ...findings].map((part) => JSON.stringify(part));
+  const parts = ({ story, findings, surprises }: Narration): string[] =>
+    [story, ...findings, ...surprises].map((part) => JSON.stringify(part));
   const [own, other] = [parts(followed), parts(rebuilt)];
   for (let at = 0; at < Math.max(own.length, other.length); at++)
     if (own[at] !== other[at])
