@@ -1,6 +1,6 @@
 /**
  * Of all stories that are open, picks the one to tell: a moving one, the latest action first, or else a recap that
- * still holds. In a crowded cluster, two stories whose tasks keep waiting for a node can take turns. Opening a port or
+ * still holds. The stories that overlap it become its parts. In a crowded cluster, two stories whose tasks keep waiting for a node can take turns. Opening a port or
  * restoring a link's quality begins no story. A deployment, a loss or a drain gets no recap if a slot needs more than
  * six tasks before one runs, and neither does an update whose tasks start only after Docker has completed it.
  */
@@ -15,6 +15,7 @@ import { acceptedStories } from './stories/accepted/story.ts';
 import { drainStories } from './stories/drain/story.ts';
 import { exitStories } from './stories/exit/story.ts';
 import { jobStories } from './stories/job/story.ts';
+import { currentIn, groupOf, partsOf, progressOf } from './stories/joint/story.ts';
 import { leaderStories } from './stories/leader/story.ts';
 import { lossStories } from './stories/loss/story.ts';
 import { memberStories } from './stories/member/story.ts';
@@ -22,7 +23,15 @@ import { noticedIn } from './stories/noticed.ts';
 import { quorumStories } from './stories/quorum/story.ts';
 import { returnStories } from './stories/return/story.ts';
 import { scaleStories } from './stories/scale/story.ts';
-import type { Ended, Moving, Outline, Pacing, Teller } from './stories/telling.ts';
+import {
+  type Ended,
+  hasEnded,
+  isMoving,
+  type Outline,
+  type Pacing,
+  type Teller,
+  type Telling,
+} from './stories/telling.ts';
 import { updateStories } from './stories/update/story.ts';
 
 /** Between stories of the same action or the same end, the earlier kind wins. */
@@ -60,21 +69,25 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
   if (situation.snapshot.stale || found.get(CLUSTER.id, 'several-swarms', 'raft-held'))
     return { story: null, pacing: null };
   const stories = TELLERS.flatMap((teller) => teller(situation, found));
-  const [moving] = stories.filter((story): story is Outline & Moving => 'phase' in story).sort(byUrgency);
+  const [moving] = stories.filter(isMoving).sort(byUrgency);
   if (moving) {
-    const { trigger, action, steps, step, phase, cause } = moving;
-    const pacing = moving.pacing ? { ...moving.pacing, story: `${trigger.id} ${action?.id}` } : null;
-    return { story: { ...viewOf(moving, found), step: Math.max(0, steps.indexOf(step)), phase, cause }, pacing };
+    const { trigger, action } = moving;
+    const group = groupOf(moving, stories);
+    const { pacing } = currentIn(group, situation.now) ?? moving;
+    return {
+      story: { ...viewOf(moving, group, situation, found), ...progressOf(moving) },
+      pacing: pacing ? { ...pacing, story: `${trigger.id} ${action?.id}` } : null,
+    };
   }
   const [ended] = stories
-    .filter((story): story is Outline & Ended => 'outcome' in story)
+    .filter(hasEnded)
     // A task that has finished as it should holds nothing up.
     .filter(({ stuck }) => stuck?.finding.severity !== 'note')
     .sort((a, b) => b.ended.at - a.ended.at || (b.action?.id ?? 0) - (a.action?.id ?? 0));
   return {
     story:
       ended && holds(ended, situation, found)
-        ? recapOf(withInterrupted(ended, situation), situation, found, countRequests)
+        ? recapOf(withInterrupted(ended, situation), groupOf(ended, stories), situation, found, countRequests)
         : null,
     pacing: null,
   };
@@ -92,7 +105,7 @@ function holds(story: Outline & Ended, { now, history, isWatched }: Situation, f
   // Only the quorum's own recap is true of a swarm that cannot react.
   if (story.outcome.is === 'quorum') return true;
   if (found.standstill) return false;
-  const own = findingsOf(story, found);
+  const own = findingsOf([story], found);
   const others = found.all.filter(
     (entry) => entry.severity === 'problem' && entry.traits.harm !== 'worked-around' && !own.includes(entry),
   );
@@ -110,22 +123,30 @@ function holds(story: Outline & Ended, { now, history, isWatched }: Situation, f
   );
 }
 
-/** Its own findings, their causes, and all effects of those. */
-function findingsOf(story: Outline & Partial<Ended>, found: Found): Entry[] {
-  const own = new Set<Entry | undefined>([...story.findings, story.stuck?.finding]);
+/** Their own findings, their causes, and all effects of those. */
+function findingsOf(stories: readonly Telling[], found: Found): Entry[] {
+  const own = new Set(
+    stories.flatMap((story) => [...story.findings, hasEnded(story) ? story.stuck?.finding : undefined]),
+  );
   for (const entry of own) if (entry && isEntry(entry.cause)) own.add(entry.cause);
   for (const entry of found.all) if (isEntry(entry.cause) && own.has(entry.cause)) own.add(entry);
   return found.all.filter((entry) => own.has(entry));
 }
 
-function viewOf(story: Outline, found: Found): Omit<StoryView, 'step' | 'phase' | 'cause'> {
+function viewOf(
+  story: Telling,
+  group: readonly Telling[],
+  { now }: Situation,
+  found: Found,
+): Omit<StoryView, 'step' | 'phase' | 'cause'> {
   const { trigger, steps, nodes = [] } = story;
   return {
     trigger: trigger.id,
     startedAt: trigger.at,
     steps,
     nodes,
-    findings: findingsOf(story, found).map(({ id }) => id),
+    findings: findingsOf([story, ...group], found).map(({ id }) => id),
+    ...(group.length > 0 && { parts: partsOf(group, now) }),
   };
 }
 
@@ -145,15 +166,17 @@ function withInterrupted(story: Outline & Ended, { history, nodeWithId }: Situat
 
 function recapOf(
   story: Outline & Ended,
-  { snapshot, now }: Situation,
+  group: readonly Telling[],
+  situation: Situation,
   found: Found,
   countRequests?: RequestCounter,
 ): StoryView {
   const { trigger, steps, ended, stuck, outcome } = story;
+  const { snapshot, now } = situation;
   const requests = stuck || outcome.is === 'quorum' ? null : countRequests?.(trigger.id, ended.id);
-  const noticed = snapshot.visitors && noticedIn(snapshot.visitors, trigger.at, ended.at, now);
+  const noticed = snapshot.visitors && noticedIn(snapshot.visitors, (group[0] ?? story).trigger.at, ended.at, now);
   return {
-    ...viewOf(story, found),
+    ...viewOf(story, group, situation, found),
     step: stuck ? Math.max(0, steps.indexOf(stuck.at)) : steps.length,
     cause: stuck?.finding.event || ended.id || trigger.id,
     phase: {

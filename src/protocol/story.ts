@@ -136,6 +136,8 @@ export type StoryPhase =
   | {
       is: 'heartbeats';
       node: string;
+      /** All nodes that the leader waits for, if there are several. */
+      awaited?: string[];
       hasLeft: boolean;
       seconds: number | null;
       running: number;
@@ -366,8 +368,45 @@ export interface StoryRecap {
   noticed?: Noticed;
 }
 
+/** An outage is the loss of a node. `down` is a loss of unknown cause, and `no-quorum` names a manager that the quorum lacks. */
+export type ActionKind =
+  | NodeOutage
+  | Exclude<MemberChange, 'leave'>
+  | 'down'
+  | 'no-quorum'
+  | 'step-down'
+  | 'new-cluster'
+  | 'return'
+  | 'heal'
+  | 'drain'
+  | 'kill'
+  | 'deploy'
+  | 'scale'
+  | 'update'
+  | 'rollback'
+  | 'job';
+
+/** A command or fault, as it has affected one node, service or task. */
+export interface StoryAction {
+  kind: ActionKind;
+  name: string;
+}
+
+/** One of the stories that make up a joint story. The fields that it shares with `StoryView` mean the same. */
+export interface StoryPart extends Pick<StoryView, 'trigger' | 'startedAt' | 'steps' | 'nodes'> {
+  actions: StoryAction[];
+  /** An `open` part is moving, or waits for a leader or a node. Another story has taken over the tasks of a `superseded` one. */
+  state: 'open' | 'done' | 'stuck' | 'superseded';
+  /** Absent unless it is moving. */
+  progress?: Pick<StoryView, 'step' | 'cause'> & { phase: StoryPhase };
+  /** Its step is the one that began last, so the caption and the time bar tell it. */
+  isCurrent?: true;
+  /** Only a recap has the outcomes of its parts. A part that is open or stuck has none. */
+  outcome?: StoryOutcome;
+}
+
 export interface StoryView {
-  /** The event that started the story. It identifies the story, and a replay begins just before it. */
+  /** The event that started the story, and identifies it. */
   trigger: EventId;
   startedAt: Micros;
   steps: StoryStep[];
@@ -380,4 +419,34 @@ export interface StoryView {
   cause: EventId;
   /** The ids of the current findings that belong to this story. */
   findings: string[];
+  /**
+   * The stories that overlap this one, including itself, oldest first. Absent unless they concern several nodes, services or tasks.
+   * `findings` covers all of them, and the other fields describe only one.
+   */
+  parts?: StoryPart[];
 }
+
+/** Returns the start of the story's earliest action. */
+export const beginningOf = (story: StoryView): Micros => (story.parts?.[0] ?? story).startedAt;
+
+/** Returns the event that began the story's earliest action. */
+export const firstTriggerOf = (story: StoryView): EventId => (story.parts?.[0] ?? story).trigger;
+
+/** Returns the story as one of its parts tells it, or null unless that part is moving. */
+export function viewOfPart(
+  story: StoryView,
+  { trigger, startedAt, steps, nodes, progress }: StoryPart,
+): StoryView | null {
+  return progress ? { ...story, trigger, startedAt, steps, nodes, ...progress } : null;
+}
+
+/** Returns the story as its current step tells it. That differs from the story itself only if it is joint. */
+export function currentOf(story: StoryView): StoryView {
+  const current = story.parts?.find(({ isCurrent }) => isCurrent);
+  return (current && viewOfPart(story, current)) ?? story;
+}
+
+/** Returns the nodes, services and tasks that these actions concern. The lost quorum adds none, because it follows from other actions. */
+export const subjectsOf = (actions: readonly StoryAction[]): string[] => [
+  ...new Set(actions.filter(({ kind }) => kind !== 'no-quorum').map(({ name }) => name)),
+];

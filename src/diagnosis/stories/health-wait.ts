@@ -4,7 +4,7 @@ import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { sorted } from './slot-progress.ts';
+import { reachedAt, sorted } from './slot-progress.ts';
 import { type Moving, scheduling } from './telling.ts';
 
 /** Returns null unless that is all that these tasks wait for. */
@@ -17,6 +17,7 @@ export function healthWait(starting: TaskView[], step: StoryStep, key: number, s
   return {
     step,
     cause: first.lastEvent,
+    since: reachedAt('assigned', starting, situation),
     phase: { is: 'checking', tasks, ...(hasPassed && { hasPassed }) },
     pacing: scheduling(`checking ${key}`, 3500, 3.5, true),
   };

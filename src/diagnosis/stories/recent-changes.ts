@@ -10,9 +10,8 @@ import { PATIENCE } from './telling.ts';
 export const UPDATES_WITHIN = SECOND;
 export const SEEN_WITHIN = 4 * SECOND;
 
-/** A story about any other service has stopped moving, and its recap has been overtaken. Without a leader, all of them wait. */
-export function recentServices({ history, now, hasLeader }: Situation): ServiceRecord[] {
-  if (!hasLeader) return [];
+/** A story about any other service has stopped moving, and its recap has been overtaken. */
+export function recentServices({ history, now }: Situation): ServiceRecord[] {
   return [...history.services.services.values()].filter(
     ({ lastEvent, changed, removed }) =>
       !isAfter(removed, changed) && (now - lastEvent.at < PATIENCE || !isAfter(history.lastInput, lastEvent)),

@@ -8,7 +8,7 @@ import type { Situation } from '../facts/situation/situation.ts';
 import { isJob } from '../facts/situation/slot-failures.ts';
 import type { Found } from '../findings/rule.ts';
 import { healthWait } from './health-wait.ts';
-import { isDelayed, placedOf, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
+import { filledAt, isDelayed, placedOf, reachedAt, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
 import { type Moving, scheduling } from './telling.ts';
 
 export interface Replacement extends SlotProgress {
@@ -76,6 +76,10 @@ function isBeingUpdated(record: TaskRecord, since: EventRef): boolean {
 export const staysStuck = (moving: readonly TaskView[], { obstacle }: Replacement, situation: Situation): boolean =>
   obstacle !== undefined && moving.every((task) => situation.recordOf(task)?.unfit);
 
+/** Returns when the tasks that were given up at `since` had all been replaced once. */
+export const replacedAt = ({ replaced }: Replacement, since: EventRef): Micros =>
+  filledAt(replaced, new Set(replaced), since);
+
 /** Returns null unless new tasks are starting. */
 export function rescheduling(tasks: Replacement, step: StoryStep, key: number, situation: Situation): Moving | null {
   const { starting, obstacle } = tasks;
@@ -92,6 +96,7 @@ export function rescheduling(tasks: Replacement, step: StoryStep, key: number, s
   return {
     step,
     cause: first.lastEvent,
+    since: reachedAt('assigned', starting, situation),
     phase: { is: 'rescheduling', ...placedOf(tasks), ...wait, ...(rejoined && { rejoined }) },
     pacing: scheduling(`rescheduling ${key}`, 3200, 5.4, true),
   };

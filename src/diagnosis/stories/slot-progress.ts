@@ -1,13 +1,15 @@
 /** Follows slots from an empty state to a running task. The history gives the milestones, and the snapshot the present state. */
+import type { Micros } from '../../protocol/events.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { Placement, TaskProblem } from '../../protocol/story.ts';
-import { type EventRef, isAfter, latest } from '../facts/history/event-ref.ts';
+import { type EventRef, earliest, isAfter, latest } from '../facts/history/event-ref.ts';
 import type { TaskRecord } from '../facts/history/task-record.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { SETTLES_WITHIN } from '../facts/situation/slot-failures.ts';
 import { byName, hasEnded, isWanted, placementOf } from '../facts/situation/task-index.ts';
 import { type Entry, type Found, isUnheard } from '../findings/rule.ts';
 import { lackOfNode } from '../findings/unallocated/rule.ts';
+import { PATIENCE } from './telling.ts';
 
 export interface SlotProgress {
   /** The orchestrator has yet to create their tasks. */
@@ -134,6 +136,33 @@ function obstacleTo(
     const entry = repeatedFailureOf(serviceId, found);
     return entry?.severity === 'problem' ? entry : undefined;
   }
+}
+
+/**
+ * Returns when the last of these slots first ran a task again, or was given up. Each slot is given as for `slotProgress`. A slot that is
+ * still empty counts until the story's patience ends.
+ */
+export function filledAt(records: readonly TaskRecord[], replaced: ReadonlySet<TaskRecord>, since: EventRef): Micros {
+  const filled = records.map((first) => {
+    const own = first.slot.slice(first.slot.indexOf(first));
+    const ends = own.flatMap((one) => [
+      replaced.has(one) ? null : one.running,
+      one.left,
+      one.stopped?.isRemoved ? one.stopped : null,
+    ]);
+    return Math.min(earliest(ends)?.at ?? Number.POSITIVE_INFINITY, since.at + PATIENCE);
+  });
+  return Math.max(since.at, ...filled);
+}
+
+/** Returns when the last of these tasks reached a milestone. A task of a global service is created with its node. */
+export function reachedAt(
+  milestone: 'created' | 'assigned',
+  tasks: readonly TaskView[],
+  situation: Situation,
+): Micros | undefined {
+  const records = tasks.flatMap((task) => situation.recordOf(task) ?? []);
+  return latest(records.map((record) => record[milestone] ?? record.created))?.at;
 }
 
 export const repeatedFailureOf = (serviceId: string | null, found: Found): Entry | undefined =>

@@ -1,11 +1,13 @@
 /** The caption of a story is a headline and at most one more sentence. The picture shows placements, votes, timers and requests. */
 
-import type { StoryPhase, StoryRecap } from '../../protocol/story.ts';
-import { type CaptionText, duration } from '../words/wording.ts';
+import { currentOf, type StoryPhase, type StoryRecap, type StoryView } from '../../protocol/story.ts';
+import { type CaptionText, duration, say } from '../words/wording.ts';
 import { acceptedRecap, changeRecap } from './accepted/words.ts';
 import { drainPhases, drainRecap } from './drain/words.ts';
 import { exitPhases, exitRecap } from './exit/words.ts';
 import { jobPhases, jobRecap } from './job/words.ts';
+import { headlineOf } from './joint/headline.ts';
+import { coversAll, resultText, stepText } from './joint/words.ts';
 import { leaderPhases, leaderRecap, newClusterRecap } from './leader/words.ts';
 import { lossPhases, lossRecap } from './loss/words.ts';
 import { dissolvedRecap, memberPhases, memberRecap } from './member/words.ts';
@@ -27,6 +29,17 @@ const PHASES: PhaseWords = {
   ...scalePhases,
   ...updatePhases,
 };
+
+/** The headline of a joint story names all its actions, and its second sentence tells the current step or the result. */
+export function describeStory(story: StoryView): CaptionText & { isJoint: boolean } {
+  const { phase, parts } = currentOf(story);
+  const own = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase);
+  if (!parts) return { ...own, isJoint: false };
+  if (phase.is !== 'recap') return { ...say(headlineOf(parts, false), stepText(phase, own)), isJoint: true };
+  if (coversAll(phase.outcome, parts)) return { ...own, isJoint: true };
+  const result = phase.outcome.is === 'quorum' ? own.rest : resultText(parts);
+  return { ...say(headlineOf(parts, true), result), isJoint: true };
+}
 
 export function describePhase<Name extends StoryPhase['is']>(phase: Phase<Name>): CaptionText {
   const name: Name = phase.is;

@@ -1,20 +1,22 @@
 /** Where one story stands at a moment. Stories keep no state: each is read anew from the situation and its findings. */
 import type { EventId, Micros } from '../../protocol/events.ts';
-import type { StoryOutcome, StoryPhase, StoryStep } from '../../protocol/story.ts';
+import type { StoryAction, StoryOutcome, StoryPhase, StoryStep } from '../../protocol/story.ts';
 import type { PaceChange } from '../../protocol/worker-messages.ts';
 import { type EventRef, SECOND } from '../facts/history/event-ref.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import type { Entry, Found } from '../findings/rule.ts';
 
-/** Returns the stories of one kind that are moving or have ended. A story that waits for another one is left out. */
+/** Returns the stories of one kind. */
 export type Teller = (situation: Situation, found: Found) => Telling[];
 
-export type Telling = Outline & (Moving | Ended);
+export type Telling = Outline & (Moving | Ended | Silent);
 
 export interface Outline {
   trigger: EventRef;
   /** The latest command or fault in it. Null if it began by itself. */
   action: EventRef | null;
+  /** What was done, and to what. A story without any is never part of a joint story. */
+  actions: StoryAction[];
   /** It was held up, and moves again by itself. Other stories that move come first. */
   isResumed?: boolean;
   steps: StoryStep[];
@@ -27,6 +29,8 @@ export interface Moving {
   step: StoryStep;
   phase: StoryPhase;
   cause: EventId;
+  /** When the step began. The default is the story's latest action. */
+  since?: Micros | undefined;
   /** Absent for a phase that needs no pace of its own. */
   pacing?: Pacing;
 }
@@ -41,6 +45,18 @@ export interface Ended {
   /** Its duration, if a watched swarm reports that better than the events do. */
   took?: Micros | undefined;
 }
+
+/** The story waits for a leader or a node, or another one has taken over its tasks. It is told only as a part of a joint story. */
+export interface Silent {
+  /** When it was last under way. While it still is, this is the time at which it would be given up. */
+  lastsUntil: Micros;
+  /** It has done all its steps, although its recap would not hold. */
+  isDone?: boolean;
+  outcome?: StoryOutcome;
+}
+
+export const isMoving = <Story extends Telling>(story: Story): story is Story & Moving => 'phase' in story;
+export const hasEnded = <Story extends Telling>(story: Story): story is Story & Ended => 'ended' in story;
 
 /** The stories of a loss, a return and a new leader share an outcome, and each fills in its own part. */
 export const NODES_UNCHANGED: Extract<StoryOutcome, { is: 'nodes' }> = {

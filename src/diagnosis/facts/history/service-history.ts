@@ -227,6 +227,7 @@ export class ServiceHistory {
     const { state, err: error, exitCode, hostname } = event.data;
     const ref = refOf(event);
     task.node = hostname ?? task.node;
+    if (state === 'assigned') task.assigned ??= ref;
     if (state === 'running') {
       task.running ??= ref;
       service.firstStart.running ??= ref;
@@ -322,6 +323,7 @@ export class ServiceHistory {
       isOfUpdate: false,
       node: null,
       nodeId: null,
+      assigned: null,
       running: null,
       stopped: null,
       exited: null,

@@ -21,6 +21,7 @@ export interface TaskRecord {
   isOfUpdate: boolean;
   node: string | null;
   nodeId: string | null;
+  assigned: EventRef | null;
   running: EventRef | null;
   /** When the leader decided to stop it. `isRemoved`: its slot was scaled away. */
   stopped: (EventRef & { isRemoved: boolean }) | null;

@@ -18,7 +18,7 @@ export const acceptedStories: Teller = (situation, found) => {
     return [];
   const toldAt = action.at + (all.some(mayReplaceTasks) ? (isWatched ? SEEN_WITHIN : UPDATES_WITHIN) : 0);
   if (now < toldAt || all.some((one) => isToldElsewhere(one, situation, found))) return [];
-  const telling = { trigger, action, steps: ['stored' as const], findings: [], ended: action, toldAt };
+  const telling = { trigger, action, actions: [], steps: ['stored' as const], findings: [], ended: action, toldAt };
   const effective = all.filter(hasEffect);
   const [only] = all.length === 1 ? all : effective.length === 1 ? effective : [];
   if (only?.change.is === 'updated' && only.change.object === 'service')

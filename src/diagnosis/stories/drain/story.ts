@@ -6,29 +6,30 @@ import { latest } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
-import { type Replacement, replacementOf, rescheduling } from '../replacement.ts';
+import { type Replacement, replacedAt, replacementOf, rescheduling } from '../replacement.ts';
 import { placementsOf, problemOf } from '../slot-progress.ts';
-import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller } from '../telling.ts';
+import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller, type Telling } from '../telling.ts';
 
 export const drainStories: Teller = (situation, found) =>
-  found.withCode('node-drained').flatMap((drain) => {
+  found.withCode('node-drained').flatMap((drain): Telling | [] => {
     const { since: trigger, subject } = drain;
-    if (!isTold(trigger, situation) || !situation.hasLeader || found.get(subject.id, 'node-down')) return [];
+    if (!isTold(trigger, situation) || found.get(subject.id, 'node-down')) return [];
     const tasks = replacementOf([subject.id], trigger, null, situation, found);
     const steps: StoryStep[] = ['drained'];
     // A node that is out of contact stops nothing.
     if (tasks.replaced.length + tasks.globalTasks > 0 && !found.absenceOf(subject.id)) steps.push('stopped');
     if (tasks.replaced.length > 0) steps.push('rescheduled');
-    const reading = read(drain, tasks, situation, found);
-    const outline = {
+    const reading = situation.hasLeader ? read(drain, tasks, situation, found) : null;
+    return {
       trigger,
       action: trigger,
+      actions: [{ kind: 'drain', name: subject.name }],
       isResumed: tasks.wasStuck,
       steps,
       nodes: [subject.name],
       findings: [drain],
+      ...(reading ?? { lastsUntil: replacedAt(tasks, trigger) }),
     };
-    return reading ? { ...outline, ...reading } : [];
   });
 
 function read(
@@ -53,7 +54,9 @@ function read(
     const starting = isPlacing
       ? null
       : rescheduling(tasks, stopping.length > 0 ? 'stopped' : 'rescheduled', trigger.id, situation);
-    if (starting) return starting;
+    // The replacements start once the old tasks have stopped.
+    const stopped = stopping.length === 0 ? latest(tasks.replaced.map(({ ended }) => ended)) : null;
+    if (starting) return { ...starting, since: Math.max(starting.since ?? trigger.at, stopped?.at ?? 0) };
     // The leader restarts no task while it still delays its start.
     const delayed = stopping.filter(({ desiredState }) => desiredState === 'ready');
     if (isPlacing || stopping.length > 0)

@@ -4,12 +4,21 @@ import type { StoryStep } from '../../../protocol/story.ts';
 import { isAfter, latest } from '../../facts/history/event-ref.ts';
 import type { Failure, TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { isJob } from '../../facts/situation/slot-failures.ts';
+import { isJob, SETTLES_WITHIN } from '../../facts/situation/slot-failures.ts';
 import { placementOf } from '../../facts/situation/task-index.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
 import { healthWait } from '../health-wait.ts';
-import { isDelayed, nameOfRecord, problemOf, slotProgress } from '../slot-progress.ts';
-import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller, type Telling } from '../telling.ts';
+import { filledAt, isDelayed, nameOfRecord, problemOf, reachedAt, slotProgress } from '../slot-progress.ts';
+import {
+  type Ended,
+  isTold,
+  type Moving,
+  type Outline,
+  PATIENCE,
+  scheduling,
+  type Teller,
+  type Telling,
+} from '../telling.ts';
 
 const STEPS: StoryStep[] = ['task-fails', 'restart-delay', 'new-task'];
 const UNREPLACED_STEPS: StoryStep[] = ['task-fails', 'new-task'];
@@ -24,28 +33,57 @@ export const exitStories: Teller = (situation, found) =>
   situation.snapshot.services.flatMap((service) => {
     const loop = found.get(service.id, 'crash-loop');
     if (loop) return isTold(loop.since, situation) ? loopStory(loop) : [];
-    const exit = exitToTell(service, situation);
-    if (!exit || !isTold(exit.failure, situation) || !situation.hasLeader) return [];
-    const { failure, record } = exit;
-    const isResumed = record.slot.slice(record.slot.indexOf(record) + 1).some(({ unfit }) => unfit);
-    // An update tells the failures of its own tasks.
-    if (failure.kind !== 'killed' && found.get(service.id, 'update-running')) return [];
-    const reading = read(exit, service, situation, found);
-    const findings = [found.get(service.id, 'task-failed')];
-    // An update may have created the slot's next task already, and then nothing is restarted.
-    const last = record.slot.at(-1);
-    const hasEarlierSuccessor = last !== record && isAfter(failure, last?.created);
-    return reading && ('stuck' in reading || !hasEarlierSuccessor)
-      ? {
-          trigger: failure,
-          action: failure.kind === 'killed' ? failure : null,
-          isResumed,
-          steps: 'stuck' in reading && !isAfter(record.slot.at(-1)?.created, failure) ? UNREPLACED_STEPS : STEPS,
-          findings,
-          ...reading,
-        }
-      : [];
+    const told = exitsToTell(service, situation);
+    const earlier = killsOf(service, situation).filter(({ record }) => !told.some((exit) => exit.record === record));
+    return [
+      ...told.flatMap((exit) => exitStory(exit, service, situation, found) ?? []),
+      ...earlier.map((kill) => silentStory(kill, situation)),
+    ];
   });
+
+function exitStory(exit: Exit, service: ServiceView, situation: Situation, found: Found): Telling | null {
+  const { failure, record } = exit;
+  // An update tells the failures of its own tasks.
+  if (!isTold(failure, situation) || (failure.kind !== 'killed' && found.get(service.id, 'update-running')))
+    return null;
+  const reading = situation.hasLeader ? read(exit, service, situation, found) : null;
+  // An update may have created the slot's next task already, and then nothing is restarted.
+  const last = record.slot.at(-1);
+  const hasEarlierSuccessor = last !== record && isAfter(failure, last?.created);
+  if (!reading || (hasEarlierSuccessor && !('stuck' in reading))) return silentStory(exit, situation);
+  return {
+    ...outlineOf(exit, situation),
+    isResumed: record.slot.slice(record.slot.indexOf(record) + 1).some(({ unfit }) => unfit),
+    steps: 'stuck' in reading && !isAfter(last?.created, failure) ? UNREPLACED_STEPS : STEPS,
+    findings: [found.get(service.id, 'task-failed')],
+    ...reading,
+  };
+}
+
+function outlineOf({ record, failure }: Exit, situation: Situation): Outline {
+  const isKilled = failure.kind === 'killed';
+  return {
+    trigger: failure,
+    action: isKilled ? failure : null,
+    actions: isKilled ? [{ kind: 'kill', name: nameOfRecord(record, situation) }] : [],
+    steps: STEPS,
+    findings: [],
+  };
+}
+
+function silentStory(exit: Exit, situation: Situation): Telling {
+  const { record, failure } = exit;
+  return { ...outlineOf(exit, situation), lastsUntil: filledAt([record], new Set([record]), failure) };
+}
+
+/** A kill stays a part of its joint story after its slot has moved on. */
+function killsOf(service: ServiceView, situation: Situation): Exit[] {
+  if (isJob(service)) return [];
+  return [...(situation.historyOf(service)?.troubled ?? [])].flat().flatMap((record) => {
+    const { failure } = record;
+    return failure?.kind === 'killed' && isTold(failure, situation) ? { record, failure } : [];
+  });
+}
 
 function loopStory(loop: Entry<'crash-loop'>): Telling {
   const {
@@ -55,6 +93,7 @@ function loopStory(loop: Entry<'crash-loop'>): Telling {
   return {
     trigger: since,
     action: null,
+    actions: [],
     steps: LOOP_STEPS,
     findings: [loop],
     ended: since,
@@ -63,10 +102,10 @@ function loopStory(loop: Entry<'crash-loop'>): Telling {
   };
 }
 
-/** The latest kill comes first, then the oldest exit that is not over, then the latest that is. */
-function exitToTell(service: ServiceView, situation: Situation): Exit | undefined {
+/** Each kill is told. While none is open, so is the oldest exit that is not over, or else the latest that is. */
+function exitsToTell(service: ServiceView, situation: Situation): Exit[] {
   const record = situation.historyOf(service);
-  if (!record || record.troubled.size === 0 || isJob(service)) return undefined;
+  if (!record || record.troubled.size === 0 || isJob(service)) return [];
   const isExit = ({ failure }: Exit): boolean => failure.kind === 'exited' || failure.kind === 'killed';
   const open = situation.failuresOf(service).filter(isExit);
   const newest = (exits: Exit[]): Exit | undefined => exits.toSorted((a, b) => b.failure.id - a.failure.id)[0];
@@ -77,7 +116,10 @@ function exitToTell(service: ServiceView, situation: Situation): Exit | undefine
       ? { record: failed, failure: failed.failure }
       : [];
   });
-  return newest(open.filter(({ failure }) => failure.kind === 'killed')) ?? open[0] ?? newest(all.filter(isExit));
+  const isKill = ({ failure }: Exit): boolean => failure.kind === 'killed';
+  const other = open.some(isKill) ? undefined : (open[0] ?? newest(all.filter(isExit)));
+  const exits = [...[...open, ...all].filter(isKill), ...(other ? [other] : [])];
+  return [...new Map(exits.map((exit) => [exit.record, exit])).values()];
 }
 
 function read(
@@ -102,12 +144,17 @@ function read(
     };
   const isOpen = situation.failuresOf(service).some((one) => one.record === record);
   if (started && lastStart && !isOpen)
-    return { ended: lastStart, outcome: { is: 'container', task, exitCode, node: started.machine, problem: null } };
+    return {
+      ended: lastStart,
+      toldAt: lastStart.at + SETTLES_WITHIN,
+      outcome: { is: 'container', task, exitCode, node: started.machine, problem: null },
+    };
   if (situation.now - failure.at > PATIENCE || !isOpen) return null;
   if (started)
     return {
       step: 'new-task',
       cause: started.lastEvent,
+      since: lastStart?.at,
       phase: { is: 'verifying', tasks: [task] },
       pacing: scheduling(`verifying ${failure.id}`, 2400, 3),
     };
@@ -116,6 +163,7 @@ function read(
       healthWait([starting], 'new-task', failure.id, situation) ?? {
         step: 'restart-delay',
         cause: starting.lastEvent,
+        since: reachedAt('assigned', [starting], situation),
         phase: { is: 'restart-delay', placement: placementOf(starting), isDelayed: isDelayed([starting]) },
         pacing: scheduling(`restart-delay ${failure.id}`, 3600, 5.4, true),
       }

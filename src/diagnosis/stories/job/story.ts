@@ -1,5 +1,5 @@
 /** A job runs its tasks to completion, a few at a time. */
-import type { StoryStep } from '../../../protocol/story.ts';
+import type { StoryAction, StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
 import type { ServiceRecord } from '../../facts/history/service-history.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
@@ -7,7 +7,7 @@ import { isJob } from '../../facts/situation/slot-failures.ts';
 import { totalOf } from '../../findings/job-running/rule.ts';
 import { isStalled, recentServices } from '../recent-changes.ts';
 import { problemOf } from '../slot-progress.ts';
-import { isTold, type Teller, type Telling } from '../telling.ts';
+import { isTold, PATIENCE, type Teller, type Telling } from '../telling.ts';
 
 const STEPS: StoryStep[] = ['stored', 'job-runs', 'job-completed'];
 
@@ -20,7 +20,10 @@ export const jobStories: Teller = (situation, found) =>
     const total = totalOf(row, situation);
     const open = found.get(row.id, 'job-running');
     const isResumed = isAfter(record.unfit, trigger);
-    const outline = { trigger, action: trigger, isResumed, steps: STEPS, findings: [open] };
+    const actions: StoryAction[] = [{ kind: 'job', name: service }];
+    const outline = { trigger, action: trigger, actions, isResumed, steps: STEPS, findings: [open] };
+    const silent = open ? { ...outline, lastsUntil: lastEvent.at + PATIENCE } : null;
+    if (!situation.hasLeader) return silent ?? [];
     const obstacle = found.obstacleOf(row.id);
     if (obstacle?.severity === 'problem') {
       const outcome = { is: 'job', service, completed, problem: problemOf(obstacle) } as const;
@@ -41,7 +44,8 @@ export const jobStories: Teller = (situation, found) =>
     const hasLooped = [...record.troubled]
       .flat()
       .some(({ failure }) => failure && failure.streak > 1 && isAfter(failure, trigger));
-    if (!open || hasLooped || open.figures.awaits || isStalled(record, situation)) return [];
+    if (!open || hasLooped) return [];
+    if (open.figures.awaits || isStalled(record, situation)) return silent ?? [];
     return {
       ...outline,
       step: 'job-runs',

@@ -62,6 +62,7 @@ export const leaderStories: Teller = (situation, found) => {
         {
           trigger,
           action: trigger,
+          actions: [won?.forced ? { kind: 'new-cluster', name: won.leader } : { kind: 'step-down', name: leader }],
           steps: [first, 'election'],
           nodes: first === 'leader-fails' ? [leader] : [],
           findings: [found.standstill],

@@ -4,7 +4,7 @@
  */
 
 import type { Micros } from '../../../protocol/events.ts';
-import type { StoryStep } from '../../../protocol/story.ts';
+import type { StoryOutcome, StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../../facts/history/event-ref.ts';
 import type { Leadership } from '../../facts/history/raft-history.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
@@ -17,7 +17,7 @@ import { allowsRecovery } from '../../findings/finding-traits.ts';
 import { hasBadLink } from '../../findings/link-degraded/rule.ts';
 import { CLUSTER, type Found } from '../../findings/rule.ts';
 import { electionOf, isLatestElection, nextTimeout, REGISTRATION, takingOver, voting, waiting } from '../election.ts';
-import { type Replacement, replacementOf, rescheduling, staysStuck } from '../replacement.ts';
+import { type Replacement, replacedAt, replacementOf, rescheduling, staysStuck } from '../replacement.ts';
 import { nameOfRecord, placementsOf, problemOf } from '../slot-progress.ts';
 import {
   type Ended,
@@ -27,6 +27,7 @@ import {
   type Moving,
   NODES_UNCHANGED,
   PATIENCE,
+  type Silent,
   scheduling,
   type Teller,
   type Telling,
@@ -71,8 +72,9 @@ export const lossStories: Teller = (situation, found) => {
       ({ began }) => began,
       gap,
     );
-  return [...bursts(true, SECOND), ...bursts(false, DEADLINES_APART)].flatMap(
-    (nodes) => tell(lossOf(nodes, situation), situation, found) ?? [],
+  const awaited = lost.filter(({ down }) => !down).sort((a, b) => a.began.id - b.began.id);
+  return [...bursts(true, SECOND), ...bursts(false, DEADLINES_APART)].map((nodes) =>
+    tell(lossOf(nodes, situation), awaited, situation, found),
   );
 };
 
@@ -85,7 +87,8 @@ function lossOf(nodes: Loss['nodes'], { history: { raft } }: Situation): Loss {
   return { nodes, trigger: nodes[0].began, leaderLost, won: leaderLost ? raft.after(leaderLost) : undefined };
 }
 
-function tell(loss: Loss, situation: Situation, found: Found): Telling | null {
+/** `awaited` are the lost nodes of all stories that are not Down yet. */
+function tell(loss: Loss, awaited: readonly LostNode[], situation: Situation, found: Found): Telling {
   const { nodes, trigger, leaderLost, won } = loss;
   const action = latest(nodes.map(({ began }) => began)) ?? trigger;
   const down = latest(nodes.map((node) => node.down));
@@ -111,20 +114,20 @@ function tell(loss: Loss, situation: Situation, found: Found): Telling | null {
     (election && !won ? waiting(election, introEnd(action, situation), situation) : null) ??
     (election && takingOver(won, situation)) ??
     (situation.hasLeader
-      ? (heartbeats(loss, action, hasElection, situation) ?? (down && replacing(loss, down, tasks, situation, found)))
+      ? (heartbeats(loss, action, hasElection, awaited, situation) ??
+        (down && replacing(loss, down, tasks, situation, found)))
       : null);
-  const names = nodes.map(({ name }) => name);
-  return (
-    reading && {
-      trigger,
-      action,
-      isResumed: tasks.wasStuck,
-      steps,
-      nodes: names,
-      findings: nodes.map(({ id }) => found.absenceOf(id)),
-      ...reading,
-    }
-  );
+  const isOver = down && nodes.every((node) => node.down);
+  return {
+    trigger,
+    action,
+    actions: nodes.map(({ name, outage }) => ({ kind: outage ?? 'down', name })),
+    isResumed: tasks.wasStuck,
+    steps,
+    nodes: nodes.map(({ name }) => name),
+    findings: nodes.map(({ id }) => found.absenceOf(id)),
+    ...(reading ?? { lastsUntil: isOver ? replacedAt(tasks, down) : Number.POSITIVE_INFINITY }),
+  };
 }
 
 /** The leader was already missing its heartbeats for another reason, so its failure starts no clock. */
@@ -182,7 +185,13 @@ function failure(loss: Loss, action: EventRef, situation: Situation, found: Foun
   };
 }
 
-function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, situation: Situation): Moving | null {
+function heartbeats(
+  { nodes }: Loss,
+  action: EventRef,
+  hasElection: boolean,
+  all: readonly LostNode[],
+  situation: Situation,
+): Moving | null {
   const deadline = ({ node }: LostNode): number => node?.silence?.downAt ?? Number.POSITIVE_INFINITY;
   const awaited = nodes
     .filter(({ down }) => !down)
@@ -200,13 +209,16 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
   const counted = snapshot.services.reduce((sum, { running }) => sum + running, ofJobs.length);
   // The managers' count leaves out the tasks of removed services.
   const dead = situation.deadTasks.filter(({ task }) => situation.serviceWithId(task.serviceId ?? ''));
+  const names = [...new Set(all.map(({ name }) => name))];
   const key = `heartbeats ${action.id} ${leadership?.id}`;
   return {
     step: hasElection ? 'down' : 'heartbeats',
     cause: first.began.id,
+    since,
     phase: {
       is: 'heartbeats',
       node: first.name,
+      ...(names.length > 1 && { awaited: names }),
       hasLeft: first.outage === 'left',
       ...(hasNewEntry(first, situation.nodeWithId) && { isOldEntry: true }),
       seconds,
@@ -244,9 +256,9 @@ function replacing(
   tasks: Replacement,
   situation: Situation,
   found: Found,
-): Moving | Ended | null {
-  const { nodes, trigger, leaderLost, won } = loss;
-  const { now, reach } = situation;
+): Moving | Ended | Silent {
+  const { nodes } = loss;
+  const { now } = situation;
   const isMoving = now - down.at < PATIENCE;
   const isPlacing = tasks.unfilled > 0 || (tasks.pending.length > 0 && !staysStuck(tasks.pending, tasks, situation));
   if (isMoving && isPlacing && tasks.replaced.some(({ left }) => !left)) {
@@ -258,6 +270,7 @@ function replacing(
     return {
       step: 'down',
       cause: down.id,
+      since: down.at,
       phase: {
         is: 'down',
         node: last.name,
@@ -274,11 +287,21 @@ function replacing(
   const starting = isMoving ? rescheduling(tasks, 'rescheduled', down.id, situation) : null;
   if (starting) return starting;
   const { obstacle } = tasks;
+  const outcome = outcomeOf(loss, down, tasks, situation, found);
   if (
     !obstacle &&
     (tasks.isInterrupted || tasks.isIncomplete || tasks.unfilled + tasks.pending.length + tasks.starting.length > 0)
   )
-    return null;
+    return { lastsUntil: replacedAt(tasks, down), outcome };
+  return {
+    ended: latest([down, tasks.lastStart]) ?? down,
+    stuck: obstacle && { at: 'rescheduled', finding: obstacle },
+    outcome,
+  };
+}
+
+function outcomeOf(loss: Loss, down: EventRef, tasks: Replacement, situation: Situation, found: Found): StoryOutcome {
+  const { nodes, trigger, leaderLost, won } = loss;
   const machines = nodes.flatMap(({ machine, outage }) => (machine && !hasDeparted(outage) ? machine : []));
   const rejoined = nodes.filter((node) => hasNewEntry(node, situation.nodeWithId)).map(({ name }) => name);
   const stillRunning = situation.oldContainers(machines);
@@ -288,31 +311,27 @@ function replacing(
   );
   const hasRecovered = stillRunning + tasks.jobTasks === 0 && !watched.mayStillRun && isSound(situation, found);
   return {
-    ended: latest([down, tasks.lastStart]) ?? down,
-    stuck: obstacle && { at: 'rescheduled', finding: obstacle },
-    outcome: {
-      ...NODES_UNCHANGED,
-      election:
-        won && leaderLost && !won.forced && !won.ended && won.leader === reach.leader
-          ? electionOf(won, leaderLost, situation)
-          : null,
-      down: {
-        nodes: nodes.map(({ name }) => name),
-        seconds: nodes[0].outage ? toSeconds(down.at - trigger.at) : null,
-        left: nodes.every(({ outage }) => outage === 'left'),
-      },
-      ...(nodes.some(({ outage, role }) => outage === 'left' && role === 'manager') && { leftAsManager: true }),
-      stillRunning,
-      ...(situation.isWatched && { watched }),
-      ...(hasRecovered && { hasRecovered }),
-      ...(areClientsWaiting(loss, situation) && { hasWaitingRequests: true }),
-      ...(rejoined.length > 0 && { rejoined }),
-      moved: placementsOf(tasks.started),
-      ...(tasks.lastStart && isAfter(down, tasks.lastStart) && { hasMovedEarlier: true }),
-      ...(nodes.some(({ id }) => situation.tasks.countOn(id) > 0) && { hadTasks: true }),
-      globalTasks: tasks.globalTasks,
-      ...(tasks.jobTasks > 0 && { jobTasks: tasks.jobTasks }),
-      problem: problemOf(obstacle),
+    ...NODES_UNCHANGED,
+    election:
+      won && leaderLost && !won.forced && !won.ended && won.leader === situation.reach.leader
+        ? electionOf(won, leaderLost, situation)
+        : null,
+    down: {
+      nodes: nodes.map(({ name }) => name),
+      seconds: nodes[0].outage ? toSeconds(down.at - trigger.at) : null,
+      left: nodes.every(({ outage }) => outage === 'left'),
     },
+    ...(nodes.some(({ outage, role }) => outage === 'left' && role === 'manager') && { leftAsManager: true }),
+    stillRunning,
+    ...(situation.isWatched && { watched }),
+    ...(hasRecovered && { hasRecovered }),
+    ...(areClientsWaiting(loss, situation) && { hasWaitingRequests: true }),
+    ...(rejoined.length > 0 && { rejoined }),
+    moved: placementsOf(tasks.started),
+    ...(tasks.lastStart && isAfter(down, tasks.lastStart) && { hasMovedEarlier: true }),
+    ...(nodes.some(({ id }) => situation.tasks.countOn(id) > 0) && { hadTasks: true }),
+    globalTasks: tasks.globalTasks,
+    ...(tasks.jobTasks > 0 && { jobTasks: tasks.jobTasks }),
+    problem: problemOf(tasks.obstacle),
   };
 }

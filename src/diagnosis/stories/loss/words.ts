@@ -7,7 +7,8 @@ import { type Outcome, type Phase, type PhaseWords, partlyPlacedText, startText,
 export const lossPhases = {
   failed: (phase) => say(failureText(phase), reactionText(phase)),
   heartbeats: (phase) => {
-    const node = phase.isOldEntry ? oldEntryOf(phase.node) : phase.node;
+    const entryOf = (name: string): string => (phase.isOldEntry && name === phase.node ? oldEntryOf(name) : name);
+    const node = listOf((phase.awaited ?? [phase.node]).map(entryOf));
     return say(
       t`The leader waits before it gives up on ${node}.`,
       phase.hasLeft

@@ -42,7 +42,7 @@ export const memberStories: Teller = (situation, found) => {
   if (action.change === 'leave') {
     if (situation.snapshot.machines.some(({ swarm }) => swarm !== 'inactive')) return [];
     const outcome = { is: 'dissolved', node: action.host } as const;
-    return [{ ...outline, trigger: action, steps: ['node-leaves'], ended: action, outcome }];
+    return [{ ...outline, actions: [], trigger: action, steps: ['node-leaves'], ended: action, outcome }];
   }
   const group = all.filter((one) => isTold(one, situation) && isInForce(one, situation));
   const [trigger] = group;
@@ -50,7 +50,8 @@ export const memberStories: Teller = (situation, found) => {
   const open = group.find((one) => stepOf(one, situation, found));
   const reading = open ? moving(open, open === trigger, situation, found) : recap(group, action, situation, found);
   const steps = progressOf(open ?? action, situation, found).map(([step]) => step);
-  return reading ? [{ ...outline, trigger, steps, ...reading }] : [];
+  const actions = group.flatMap(({ change, host }) => (change === 'leave' ? [] : { kind: change, name: host }));
+  return reading ? [{ ...outline, trigger, actions, steps, ...reading }] : [];
 };
 
 /** Returns false for a join that was refused, and for a change of role that was lost or undone. */
@@ -114,6 +115,7 @@ function moving(one: Transition, isFirst: boolean, situation: Situation, found: 
   return {
     step,
     cause: last.id,
+    since: last.at,
     phase: { is: 'membership', change: one.change, step, node: one.host },
     ...(isPaced && { pacing: { key: `${step} ${one.id}`, readMs: READ_MS, span, change: 'elections' } }),
   };

@@ -1,7 +1,7 @@
 /** The quorum is lost. Nothing else happens after that, so the consequences are explained one after the other. */
 
 import { isLostForGood, type QuorumFigures } from '../../../protocol/finding.ts';
-import type { StoryPhase, StoryStep } from '../../../protocol/story.ts';
+import type { StoryAction, StoryPhase, StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { RECENT } from '../../findings/failure-causes.ts';
@@ -31,7 +31,8 @@ export const quorumStories: Teller = (situation, found) => {
     ) ?? consequences(trigger, quorum, containers, isLostForGood(quorum, missing), situation);
   const managers = situation.absent.filter(({ role }) => role === 'manager').map(({ id }) => found.absenceOf(id));
   const steps: StoryStep[] = ['quorum-lost', 'no-leader', 'changes-refused', lastStep(containers)];
-  return [{ trigger, action: trigger, steps, findings: [loss, ...managers], ...reading }];
+  const actions = missing.map(({ node }): StoryAction => ({ kind: 'no-quorum', name: node }));
+  return [{ trigger, action: trigger, actions, steps, findings: [loss, ...managers], ...reading }];
 };
 
 function losing(trigger: EventRef, nodes: string[], { now, reach, quorum, history }: Situation): Moving | null {

@@ -5,7 +5,7 @@
 
 import type { Micros } from '../../../protocol/events.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
-import type { ReturnedNode, StoryStep } from '../../../protocol/story.ts';
+import type { ReturnedNode, StoryAction, StoryStep } from '../../../protocol/story.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { Leadership } from '../../facts/history/raft-history.ts';
@@ -47,7 +47,7 @@ export const returnStories: Teller = (situation, found) =>
     situation.returned.filter(({ repaired }) => isTold(repaired, situation)),
     ({ repaired }) => repaired,
     SECOND,
-  ).flatMap((nodes) => tell(returnOf(nodes, situation), situation, found) ?? []);
+  ).map((nodes) => tell(returnOf(nodes, situation), situation, found));
 
 function returnOf(nodes: Return['nodes'], situation: Situation): Return {
   const { raft } = situation.history;
@@ -89,7 +89,7 @@ function wasLeaderless(
   return managers.has(leader) && ended !== null && !hasFailed && ended.at - trigger.at < REJOINS_WITHIN;
 }
 
-function tell(story: Return, situation: Situation, found: Found): Telling | null {
+function tell(story: Return, situation: Situation, found: Found): Telling {
   const { nodes, trigger, action, unseated, election, won } = story;
   const { now, reach, snapshot } = situation;
   const steps: StoryStep[] = [nodes.every(({ isHealed }) => isHealed) ? 'heals' : 'returns'];
@@ -122,7 +122,11 @@ function tell(story: Return, situation: Situation, found: Found): Telling | null
   const findings = nodes.flatMap(({ machine }) =>
     found.about(machine.nodeId).filter(({ code }) => code === 'node-rejoining' || code === 'node-idle'),
   );
-  return reading && { trigger, action, steps, findings, ...reading };
+  const actions = nodes.map(
+    ({ machine, isHealed }): StoryAction => ({ kind: isHealed ? 'heal' : 'return', name: machine.name }),
+  );
+  const lastsUntil = rejoined ? rejoined.at + EXPLANATION : action.at + REJOINS_WITHIN;
+  return { trigger, action, actions, steps, findings, ...(reading ?? { lastsUntil }) };
 }
 
 function returning({ nodes, action }: Return, { reach, history, snapshot }: Situation): Omit<Moving, 'step'> {
@@ -205,6 +209,7 @@ function settling(
     return {
       step: steps.at(-1) ?? 'rejoins',
       cause: first.lastEvent,
+      since: toldAt,
       phase: {
         is: 'recovering',
         tasks: starting.map(nameOf),

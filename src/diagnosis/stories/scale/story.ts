@@ -1,7 +1,7 @@
 /** Services are created or scaled: the desired state is stored, then tasks are created, scheduled and started, or stopped. */
 
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
-import type { ServiceChange, StoryStep } from '../../../protocol/story.ts';
+import type { ServiceChange, StoryAction, StoryStep } from '../../../protocol/story.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { ONE_COMMAND } from '../../facts/history/change-history.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
@@ -13,8 +13,26 @@ import { isWanted } from '../../facts/situation/task-index.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
 import { healthWait } from '../health-wait.ts';
 import { hasTrouble, isStalled, recentServices } from '../recent-changes.ts';
-import { NOTHING_REPLACED, placedOf, problemOf, type SlotProgress, slotProgress, sorted } from '../slot-progress.ts';
-import { type Ended, inBursts, isTold, type Moving, scheduling, type Teller, type Telling } from '../telling.ts';
+import {
+  filledAt,
+  NOTHING_REPLACED,
+  placedOf,
+  problemOf,
+  reachedAt,
+  type SlotProgress,
+  slotProgress,
+  sorted,
+} from '../slot-progress.ts';
+import {
+  type Ended,
+  inBursts,
+  isTold,
+  type Moving,
+  type Silent,
+  scheduling,
+  type Teller,
+  type Telling,
+} from '../telling.ts';
 
 /** How long the orchestrator is given to react to a change that may leave it nothing to do. */
 const RECONCILED_WITHIN = SECOND;
@@ -51,7 +69,7 @@ export const scaleStories: Teller = (situation, found) => {
     ({ change }) => change,
     ONE_COMMAND,
   );
-  return [...created, ...scaled].flatMap((group) => tell(group, situation, found) ?? []);
+  return [...created, ...scaled].map((group) => tell(group, situation, found));
 };
 
 const isShrinking = ({ from, to }: ServiceChange): boolean => from !== null && to !== null && to < from;
@@ -73,15 +91,29 @@ interface Rollout extends SlotProgress {
   isForgotten: boolean;
 }
 
-function tell(group: [Scaling, ...Scaling[]], situation: Situation, found: Found): Telling | null {
+function tell(group: [Scaling, ...Scaling[]], situation: Situation, found: Found): Telling {
   const rollout = rolloutOf(group, situation, found);
+  const { trigger, action, shrinks, services, added } = rollout;
+  const reading = read(rollout, situation, found) ?? { lastsUntil: filledAt(added, NOTHING_REPLACED, action) };
+  const actions = services.map(({ name, from }): StoryAction => ({ kind: from === null ? 'deploy' : 'scale', name }));
+  const findings = group.flatMap(({ record }) => found.get(record.id, 'tasks-missing', 'scaled-to-zero'));
+  return {
+    trigger,
+    action,
+    actions,
+    isResumed: rollout.wasStuck,
+    steps: stepsOf(reading, shrinks),
+    findings,
+    ...reading,
+  };
+}
+
+function read(rollout: Rollout, situation: Situation, found: Found): Moving | Ended | null {
+  if (!situation.hasLeader) return null;
   const reading =
     starting(rollout, situation, found) ?? stopping(rollout, situation, found) ?? settling(rollout, situation, found);
   const isMoving = reading && 'phase' in reading;
-  if (!reading || (isMoving && group.every(({ record }) => isStalled(record, situation)))) return null;
-  const { trigger, action, shrinks } = rollout;
-  const findings = group.flatMap(({ record }) => found.get(record.id, 'tasks-missing', 'scaled-to-zero'));
-  return { trigger, action, isResumed: rollout.wasStuck, steps: stepsOf(reading, shrinks), findings, ...reading };
+  return isMoving && rollout.group.every(({ record }) => isStalled(record, situation)) ? null : reading;
 }
 
 function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: Found): Rollout {
@@ -124,9 +156,9 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
 }
 
 /** A service without tasks to start, such as a global one that no node suits, is done once it is stored. */
-function stepsOf(reading: Moving | Ended, shrinks: boolean): StoryStep[] {
+function stepsOf(reading: Moving | Ended | Silent, shrinks: boolean): StoryStep[] {
   if (shrinks) return ['stored', 'stopped'];
-  const outcome = 'outcome' in reading && !reading.stuck ? reading.outcome : null;
+  const outcome = 'ended' in reading && !reading.stuck ? reading.outcome : null;
   return outcome?.is === 'service' && outcome.started === 0
     ? ['stored']
     : ['stored', 'created', 'scheduled', 'started'];
@@ -144,6 +176,7 @@ function starting(rollout: Rollout, situation: Situation, found: Found): Moving 
     return {
       step: 'created',
       cause: unplaced.lastEvent,
+      since: reachedAt('created', pending, situation),
       phase: {
         is: 'created',
         tasks: sorted(pending, [...starting, ...started].filter(isFellow)).map(nameOf),
@@ -159,6 +192,7 @@ function starting(rollout: Rollout, situation: Situation, found: Found): Moving 
   return {
     step: 'scheduled',
     cause: placed.lastEvent,
+    since: reachedAt('assigned', starting, situation),
     phase: { is: 'scheduled', ...placedOf(rollout) },
     pacing: scheduling(`scheduled ${trigger.id}`, 2800, 0.45, true),
   };
@@ -222,6 +256,7 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
   return {
     step: 'started',
     cause: lastStart.id,
+    since: lastStart.at,
     phase: { is: 'verifying', tasks: sorted(started.filter(isYoung)).map(nameOf) },
     pacing: { ...scheduling(`verifying ${trigger.id}`, 2200, 3), until: toldAt },
   };

@@ -1,10 +1,11 @@
 /** A service's spec changes. A rolling update or a rollback replaces its tasks slot by slot, and then completes, pauses or rolls back. */
 
+import type { Micros } from '../../../protocol/events.ts';
 import { imageChange } from '../../../protocol/image-change.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryStep } from '../../../protocol/story.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
+import { type EventRef, earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import { quietEndIn, type ServiceRecord, type Update } from '../../facts/history/service-history.ts';
 import { predecessorOf, type TaskRecord } from '../../facts/history/task-record.ts';
 import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
@@ -14,7 +15,16 @@ import { isWanted } from '../../facts/situation/task-index.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
 import { hasTrouble, isStalled, recentServices, SEEN_WITHIN, UPDATES_WITHIN } from '../recent-changes.ts';
 import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, slotProgress, sorted } from '../slot-progress.ts';
-import { type Ended, isTold, type Moving, scheduling, type Teller, type Telling } from '../telling.ts';
+import {
+  type Ended,
+  isTold,
+  type Moving,
+  PATIENCE,
+  type Silent,
+  scheduling,
+  type Teller,
+  type Telling,
+} from '../telling.ts';
 
 /** In a crowded cluster a new task waits for a while and then gets a node, so only a longer wait blocks an update. */
 const BLOCKED_AFTER = 20 * SECOND;
@@ -32,15 +42,15 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
   if (!update || !isTold(update, situation)) return null;
   const { state, isManualRollback } = update;
   // The history is ahead of the store until a change is committed. A new spec clears the status before its update begins.
-  if ((row.updateStatus?.state ?? 'updating') !== state && (row.updateStatus || !situation.isWatched)) return null;
+  const isAhead = (row.updateStatus?.state ?? 'updating') !== state && (row.updateStatus || !situation.isWatched);
   const last: StoryStep = state.endsWith('paused')
     ? 'paused'
     : state.startsWith('rollback')
       ? 'rolled-back'
       : 'completed';
-  const reading = read(row, record, update, situation, found);
-  if (!reading || ('phase' in reading && isStalled(record, situation))) return null;
-  const outcome = 'outcome' in reading && !reading.stuck ? reading.outcome : null;
+  const told = situation.hasLeader && !isAhead ? read(row, record, update, situation, found) : null;
+  const reading = !told || ('phase' in told && isStalled(record, situation)) ? silence(row, record, update) : told;
+  const outcome = 'ended' in reading && !reading.stuck ? reading.outcome : null;
   const isIdle = isManualRollback && outcome?.is === 'update' && outcome.done === (outcome.added ?? 0);
   const first = isManualRollback ? 'rollback-starts' : 'update-starts';
   const steps: StoryStep[] = isIdle ? [first, last] : [first, 'slots', last];
@@ -48,11 +58,25 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
   return {
     trigger: update,
     action: update,
+    actions: [{ kind: isManualRollback || state.startsWith('rollback') ? 'rollback' : 'update', name: row.name }],
     isResumed: wasHeldUp(record, update, situation),
     steps,
     findings,
     ...reading,
   };
+}
+
+/** The update is under way for as long as the store says so. */
+function silence({ updateStatus }: ServiceView, { lastEvent }: ServiceRecord, { state, stateSet }: Update): Silent {
+  const isRunning = updateStatus?.state === 'updating' || updateStatus?.state === 'rollback_started';
+  const isDone = updateStatus?.state === state && state.endsWith('completed');
+  return { lastsUntil: isRunning ? lastEvent.at + PATIENCE : stateSet.at, isDone };
+}
+
+/** Returns when the first task that was created after an event got its node. */
+function firstAssignment({ slots }: ServiceRecord, from: EventRef): Micros {
+  const own = [...slots.values()].flat().filter(({ created }) => isAfter(created, from));
+  return (earliest(own.map(({ assigned }) => assigned)) ?? from).at;
 }
 
 /** Returns true if the story has given up the caption, because a new task waited long for a node, or for its node to return. */
@@ -166,6 +190,7 @@ function read(
     return {
       step: isManualRollback ? 'slots' : 'rolled-back',
       cause: stateSet.id,
+      since: stateSet.at,
       phase: {
         is: 'rolling-back',
         service,
@@ -183,6 +208,7 @@ function read(
     return {
       step: 'slots',
       cause: record.lastEvent.id,
+      since: lastStart?.at,
       phase: { is: 'monitoring', service },
       pacing: scheduling(`monitoring ${update.id}`, 3000, 5, true),
     };
@@ -230,6 +256,7 @@ function read(
   return {
     step: 'slots',
     cause: underWay[0]?.lastEvent ?? record.lastEvent.id,
+    since: firstAssignment(record, from),
     phase: {
       is: 'updating',
       service,

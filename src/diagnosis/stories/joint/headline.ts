@@ -1,0 +1,86 @@
+/** The headline of a joint story names or counts everything that it concerns. It changes only when an action begins or ends. */
+import { plural, t } from '@lingui/core/macro';
+import { type ActionKind, type StoryAction, type StoryPart, subjectsOf } from '../../../protocol/story.ts';
+import { listed, listOf } from '../../words/wording.ts';
+import { type ClauseKind, clauseText } from './clauses.ts';
+
+const MOST_CLAUSES = 3;
+const MOST_WORDS = 15;
+const MOST_NAMES = 4;
+
+/** The clauses for a change of a service that has ended, and for one that another story has taken over. */
+const OF_SERVICES: Partial<Record<ActionKind, Record<'done' | 'superseded', ClauseKind>>> = {
+  deploy: { done: 'deployed', superseded: 'deployed' },
+  scale: { done: 'scaled', superseded: 'scaled' },
+  update: { done: 'updated', superseded: 'changed' },
+  rollback: { done: 'rolled-back', superseded: 'changed' },
+  job: { done: 'finished', superseded: 'changed' },
+};
+const OF_MEMBERS: Partial<Record<ActionKind, ClauseKind>> = { join: 'joined', promote: 'promoted', demote: 'demoted' };
+/** These clauses stay true after their action has ended, so they change only for the recap. */
+const IN_RECAP: Partial<Record<ActionKind, ClauseKind>> = { kill: 'replaced', return: 'rejoined', heal: 'rejoined' };
+
+export const isLoss = ({ steps }: StoryPart): boolean => steps.includes('down');
+
+export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): string {
+  const subjects = new Map<ClauseKind, Set<string>>();
+  const afterLoss = isRecap ? lossResult(parts) : null;
+  for (const part of parts)
+    for (const { kind, name } of part.actions) {
+      const clause = (afterLoss && isMissed(part, name) && afterLoss) || clauseOf(kind, part, isRecap);
+      subjects.set(clause, (subjects.get(clause) ?? new Set<string>()).add(name));
+    }
+  // The lost quorum comes last, because it follows from the others.
+  const clauses = [...subjects]
+    .sort(([a], [b]) => Number(a === 'no-quorum') - Number(b === 'no-quorum'))
+    .map(([kind, names]) => clauseText(kind, [...names]));
+  const actions = parts.flatMap((part) => part.actions);
+  const sentence = clauses.length <= MOST_CLAUSES && sentenceOf(clauses, subjectsOf(actions));
+  return sentence && sentence.split(' ').length <= MOST_WORDS ? sentence : summaryOf(actions);
+}
+
+function clauseOf(kind: ActionKind, { state }: StoryPart, isRecap: boolean): ClauseKind {
+  if (state === 'open') return kind;
+  const ofService = OF_SERVICES[kind];
+  if (ofService) return state === 'stuck' ? 'held-up' : ofService[state];
+  return (state === 'done' && (OF_MEMBERS[kind] ?? (isRecap && IN_RECAP[kind]))) || kind;
+}
+
+/** Returns true for a lost node that the swarm has dealt with. A node that has left is not called lost, and its host may be back. */
+function isMissed(part: StoryPart, name: string): boolean {
+  const { outcome } = part;
+  return outcome?.is === 'nodes' && isLoss(part) && !outcome.down?.left && !outcome.rejoined?.includes(name);
+}
+
+function lossResult(parts: readonly StoryPart[]): ClauseKind {
+  const hasRecovered = ({ outcome }: StoryPart): boolean => outcome?.is === 'nodes' && outcome.hasRecovered === true;
+  return parts.filter(isLoss).every(hasRecovered) ? 'recovered' : 'carries-on';
+}
+
+/** A name keeps its case at the start of the sentence. */
+function sentenceOf(clauses: readonly string[], names: readonly string[]): string {
+  const [earlier, last] = [clauses.slice(0, -1).join(', '), clauses.at(-1) ?? ''];
+  const text = earlier ? t`${earlier}, and ${last}` : last;
+  const beginsWithName = names.includes(text.split(/,? /)[0] ?? '');
+  return `${beginsWithName ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`;
+}
+
+/** Too many clauses give way to the names alone, and too many names to their numbers. */
+function summaryOf(actions: readonly StoryAction[]): string {
+  const names = subjectsOf(actions);
+  const subjects = names.length <= MOST_NAMES ? listOf(names) : countsOf(actions);
+  return t`Several changes have affected ${subjects}.`;
+}
+
+function countsOf(actions: readonly StoryAction[]): string {
+  const count = (test: (kind: ActionKind) => boolean): number =>
+    subjectsOf(actions.filter(({ kind }) => test(kind))).length;
+  const nodes = count((kind) => kind !== 'kill' && !OF_SERVICES[kind]);
+  const services = count((kind) => kind in OF_SERVICES);
+  const tasks = actions.filter(({ kind }) => kind === 'kill').length;
+  return listed([
+    ...(nodes > 0 ? [plural(nodes, { one: '# node', other: '# nodes' })] : []),
+    ...(services > 0 ? [plural(services, { one: '# service', other: '# services' })] : []),
+    ...(tasks > 0 ? [plural(tasks, { one: '# task', other: '# tasks' })] : []),
+  ]);
+}

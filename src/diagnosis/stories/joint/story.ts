@@ -1,0 +1,75 @@
+/** Stories whose spans overlap are told as one joint story. A span ends when its story ends or gets stuck. */
+import type { Micros } from '../../../protocol/events.ts';
+import { type StoryPart, subjectsOf } from '../../../protocol/story.ts';
+import { hasEnded, isMoving, type Moving, type Outline, type Telling } from '../telling.ts';
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+function endOf(story: Telling): Micros {
+  if (isMoving(story)) return NEVER;
+  return hasEnded(story) ? (story.toldAt ?? story.ended.at) : story.lastsUntil;
+}
+
+/**
+ * Returns the stories that overlap the told one, directly or through others, oldest first and including it. Returns none unless they
+ * concern several nodes, services or tasks.
+ */
+export function groupOf(told: Telling, stories: readonly Telling[]): Telling[] {
+  const candidates = stories.filter(({ actions }) => actions.length > 0).sort((a, b) => a.trigger.id - b.trigger.id);
+  let group: Telling[] = [];
+  let end = -NEVER;
+  for (const story of candidates) {
+    if (story.trigger.at >= end) {
+      if (group.includes(told)) break;
+      group = [];
+    }
+    group.push(story);
+    end = Math.max(end, endOf(story));
+  }
+  return group.includes(told) && subjectsOf(group.flatMap(({ actions }) => actions)).length > 1 ? group : [];
+}
+
+/** A phase whose end is known has begun one span before that. A wait may be told before it begins, and then counts from its action. */
+function stepBeganAt({ since, pacing, action, trigger }: Outline & Moving, now: Micros): Micros {
+  const began = since ?? (pacing?.until === undefined ? NEVER : pacing.until - pacing.span);
+  return began <= now ? began : (action ?? trigger).at;
+}
+
+/** Returns the story whose step began last, so that each step has its turn. A vote comes before all, and a resumed story after all. */
+export function currentIn(group: readonly Telling[], now: Micros): (Outline & Moving) | undefined {
+  const rank = ({ pacing, isResumed }: Outline & Moving): number => (pacing?.isVote ? 1 : isResumed ? -1 : 0);
+  return group
+    .filter(isMoving)
+    .sort((a, b) => rank(a) - rank(b) || stepBeganAt(a, now) - stepBeganAt(b, now))
+    .at(-1);
+}
+
+export function partsOf(group: readonly Telling[], now: Micros): StoryPart[] {
+  const current = currentIn(group, now);
+  return group.map((story) => {
+    const { trigger, actions, steps, nodes = [] } = story;
+    const state = stateOf(story, now);
+    const outcome = !current && !isMoving(story) && (state === 'done' || state === 'superseded') && story.outcome;
+    return {
+      trigger: trigger.id,
+      startedAt: trigger.at,
+      actions,
+      steps,
+      nodes,
+      state,
+      ...(isMoving(story) && { progress: progressOf(story) }),
+      ...(story === current && { isCurrent: true }),
+      ...(outcome && { outcome }),
+    };
+  });
+}
+
+function stateOf(story: Telling, now: Micros): StoryPart['state'] {
+  if (hasEnded(story)) return story.stuck ? 'stuck' : 'done';
+  if (isMoving(story) || story.lastsUntil > now) return 'open';
+  return story.isDone ? 'done' : 'superseded';
+}
+
+export function progressOf({ steps, step, phase, cause }: Outline & Moving): NonNullable<StoryPart['progress']> {
+  return { step: Math.max(0, steps.indexOf(step)), phase, cause };
+}

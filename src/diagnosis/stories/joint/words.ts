@@ -1,0 +1,110 @@
+/** The second sentence of a joint story. It follows a headline with several subjects, so it must not refer to one of them as "it". */
+import { plural, t } from '@lingui/core/macro';
+import { type StoryOutcome, type StoryPart, type StoryPhase, subjectsOf } from '../../../protocol/story.ts';
+import { type CaptionText, listOf } from '../../words/wording.ts';
+import { drainRecap } from '../drain/words.ts';
+import { lossRecap } from '../loss/words.ts';
+import { type Outcome, type Phase, taskList } from '../shared-words.ts';
+import { isLoss } from './headline.ts';
+
+/** Returns the headline of the phase, unless that would only repeat the action. `text` is what the phase says alone. */
+export function stepText(phase: StoryPhase, text: CaptionText): string {
+  switch (phase.is) {
+    case 'failed':
+      return unnoticedText(phase) || text.rest;
+    case 'returning': {
+      const nodes = listOf(phase.nodes);
+      return plural(phase.nodes.length, {
+        one: `${nodes} is about to rejoin the swarm.`,
+        other: `${nodes} are about to rejoin the swarm.`,
+      });
+    }
+    case 'draining': {
+      const [tasks, node] = [taskList(phase.tasks), phase.node];
+      return tasks ? t`The leader stops ${tasks} on ${node}.` : t`The leader replaces the tasks of ${node}.`;
+    }
+    case 'healed':
+    case 'task-failed':
+    case 'quorum-lost':
+      return text.rest;
+    default:
+      return text.lead;
+  }
+}
+
+/** The managers may know of an earlier failure already, so this names the new one. Returns an empty string if the quorum is the news. */
+function unnoticedText({ role, quorum, leader, ...phase }: Phase<'failed'>): string {
+  const nodes = listOf(phase.nodes);
+  if (quorum.reachable < quorum.needed) return '';
+  if (role === 'worker' && leader !== null) return t`The leader has yet to miss the heartbeats of ${nodes}.`;
+  return role === 'leader' && phase.nodes.length === 1
+    ? t`${nodes} was the leader, and the other managers do not know yet.`
+    : '';
+}
+
+/** Returns true if the recap of the told part alone names or counts everything that the story concerns. */
+export function coversAll(outcome: StoryOutcome, parts: readonly StoryPart[]): boolean {
+  if (outcome.is !== 'quorum') return parts.length === 1;
+  const actions = parts.flatMap((part) => part.actions);
+  return subjectsOf(actions).every((one) => actions.some(({ kind, name }) => kind === 'no-quorum' && name === one));
+}
+
+function outcomesOf<Name extends StoryOutcome['is']>(name: Name, parts: readonly StoryPart[]): Outcome<Name>[] {
+  return parts.map(({ outcome }) => outcome).filter((outcome): outcome is Outcome<Name> => outcome?.is === name);
+}
+
+/** Says the most surprising result of any part. Returns an empty string if the headline has said it all. */
+export function resultText(parts: readonly StoryPart[]): string {
+  return lossText(parts) || drainText(parts) || returnText(parts) || imageText(parts) || startedText(parts);
+}
+
+/** The losses are summed up as one, but only when all of them are over. */
+function lossText(parts: readonly StoryPart[]): string {
+  const losses = parts.filter(isLoss);
+  const all = outcomesOf('nodes', losses);
+  const last = all.at(-1);
+  if (!last || all.length < losses.length) return '';
+  const sum = (count: (outcome: Outcome<'nodes'>) => number): number =>
+    all.reduce((total, one) => total + count(one), 0);
+  const isSettled = losses.every(({ state }) => state === 'done') || all.every(({ hasRecovered }) => hasRecovered);
+  const waited = all.filter(({ hasRecovered, hasWaitingRequests }) => hasRecovered && hasWaitingRequests);
+  const merged: Outcome<'nodes'> = {
+    ...Object.assign({}, ...all, waited[0]),
+    election: all.findLast(({ election }) => election)?.election ?? null,
+    moved: isSettled ? all.flatMap(({ moved }) => moved) : [],
+    stillRunning: sum(({ stillRunning }) => stillRunning),
+    globalTasks: sum(({ globalTasks }) => globalTasks),
+  };
+  return lossRecap(
+    merged,
+    (waited.length > 0 ? waited : all).flatMap(({ down }) => down?.nodes ?? []),
+  ).rest;
+}
+
+function drainText(parts: readonly StoryPart[]): string {
+  const drains = outcomesOf('drain', parts);
+  const drain = drains.find(({ globalTasks }) => globalTasks > 0) ?? drains[0];
+  return drain ? drainRecap(drain).rest : '';
+}
+
+function returnText(parts: readonly StoryPart[]): string {
+  const isIdle = outcomesOf('nodes', parts).some(({ returned, hasNoTasks }) => returned.length > 0 && !hasNoTasks);
+  return isIdle ? t`Swarm does not move running tasks to a node that returns.` : '';
+}
+
+function imageText(parts: readonly StoryPart[]): string {
+  const [update, other] = outcomesOf('update', parts).filter(({ keepsImage, skipped }) => !keepsImage && !skipped);
+  if (!update) return '';
+  const { service, image } = update;
+  if (!other) return t`${service} runs ${image}.`;
+  const { service: otherService, image: otherImage } = other;
+  return t`${service} runs ${image}, and ${otherService} runs ${otherImage}.`;
+}
+
+function startedText(parts: readonly StoryPart[]): string {
+  if (outcomesOf('container', parts).length > 0) return t`Swarm replaces a task that has ended, and never restarts it.`;
+  const scalings = outcomesOf('service', parts);
+  const started = scalings.reduce((sum, outcome) => sum + outcome.started, 0);
+  if (started === 0 || scalings.length < parts.length) return '';
+  return plural(started, { one: 'One new task started.', other: '# new tasks started.' });
+}
