@@ -3,11 +3,11 @@
 import type { CaptionChoice } from '../../../diagnosis/caption/caption-choice.ts';
 import { describeFinding } from '../../../diagnosis/caption/finding-caption.ts';
 import { TRAITS } from '../../../diagnosis/findings/finding-traits.ts';
-import { describePhase, describeRecap } from '../../../diagnosis/stories/story-words.ts';
+import { describeStory } from '../../../diagnosis/stories/story-words.ts';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
-import type { StoryView } from '../../../protocol/story.ts';
+import { currentOf, type StoryView } from '../../../protocol/story.ts';
 import { atLevel } from '../../narration/levels.ts';
 import type { NarratorLevel } from '../../state/settings.ts';
 
@@ -25,17 +25,18 @@ export function describeChoice(
   reader: Reader,
 ): CaptionText {
   if (choice.is === 'finding') return describeFinding(choice.finding, findings);
-  const text = describeStory(choice.story, reader);
+  const text = storyText(choice.story, reader);
   if (!choice.note) return text;
   const note = describeFinding(choice.note, findings);
   if (TRAITS[choice.note.code].told !== 'beside-recap') return note;
   return { ...note, lead: text.lead, rest: note.lead };
 }
 
-function describeStory(story: StoryView, { level, isBrief, eventWithId }: Reader): CaptionText {
+function storyText(story: StoryView, { level, isBrief, eventWithId }: Reader): CaptionText {
   const { phase } = story;
   const cause = eventWithId(story.cause);
-  const text = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase);
+  const { isJoint, ...text } = describeStory(story);
+  if (isJoint) return { ...text, why: subjectOf(currentOf(story)) };
   if (isBrief && phase.is !== 'recap') return { ...text, rest: '', why: subjectOf(story) };
   return { ...atLevel(text, phase.is, level, cause), why: subjectOf(story) };
 }
