@@ -169,7 +169,7 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     'it leads': truth.leader?.name === leader,
     'it has just been elected': trace.has(truth.now - 10 * SECOND, 'raft.leader', ({ machine }) => machine === leader),
   }),
-  heartbeats: ({ node, hasLeft, running, counted, isOldEntry }, observation) => {
+  heartbeats: ({ node, awaited = [node], hasLeft, running, counted, isOldEntry }, observation) => {
     const { truth } = observation;
     const tasks = truth.tasks.filter(
       (task) =>
@@ -180,7 +180,9 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     );
     return {
       'a leader is at work': truth.leader !== undefined,
-      'the node is not Down yet': truth.nodesOn(node).some(({ status }) => status.state !== 'down'),
+      'the nodes are not Down yet': awaited.every((host) =>
+        truth.nodesOn(host).some(({ status }) => status.state !== 'down'),
+      ),
       'it has left': !hasLeft || isOutage(node, 'left', observation),
       ...entryClaims(node, hasLeft, isOldEntry, truth),
       'the managers count that many tasks': counted === tasks.length,

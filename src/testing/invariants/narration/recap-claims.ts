@@ -6,6 +6,7 @@ import type {
   ReturnedNode,
   ServiceChange,
   StoryOutcome,
+  StoryPart,
   StoryRecap,
   StoryView,
 } from '../../../protocol/story.ts';
@@ -30,6 +31,12 @@ export function outcomeClaims(
       outcome.is === 'quorum' || outcome.is === 'dissolved' || observation.truth.leader !== undefined,
     ...own?.(outcome, observation, { startedAt, endedAt }),
   };
+}
+
+/** The outcome of a part of a joint story has to hold now, although the part may have ended earlier. */
+export function partOutcomeClaims(outcome: StoryOutcome, { startedAt }: StoryPart, observation: Observation): Claims {
+  const own = CLAIMS[outcome.is] as ClaimsOf<StoryOutcome['is']> | undefined;
+  return own?.(outcome, observation, { startedAt, endedAt: observation.truth.now }) ?? {};
 }
 
 export function storesChange({ name, to }: ServiceChange, truth: TrueState): boolean {

@@ -1,8 +1,9 @@
 /** E2: the steps that a story has ticked have happened, and what its phase or its recap says is true. */
-import type { StoryView } from '../../../protocol/story.ts';
+import { beginningOf, type StoryPart, type StoryView, viewOfPart } from '../../../protocol/story.ts';
+import { actionClaims } from './action-claims.ts';
 import { type Claims, isDuration, type Observation, requireClaims } from './observation.ts';
 import { phaseClaims } from './phase-claims.ts';
-import { outcomeClaims } from './recap-claims.ts';
+import { outcomeClaims, partOutcomeClaims } from './recap-claims.ts';
 import { stepClaims } from './step-claims.ts';
 import { visitorClaims } from './visitor-claims.ts';
 
@@ -15,15 +16,30 @@ export function checkStory(observation: Observation): void {
   const about = phase.is === 'recap' ? `recap ${phase.outcome.is}` : phase.is;
   requireClaims(INVARIANT, about, outlineClaims(story, observation), story);
   requireClaims(INVARIANT, about, stepClaims(story, observation), story);
+  for (const part of story.parts ?? []) checkPart(part, story, observation);
   if (phase.is !== 'recap') return requireClaims(INVARIANT, about, phaseClaims(phase, story, observation), story);
   const claims = {
     'it has ended': phase.endedAt <= observation.truth.now,
     'it took that long': phase.blockedBy !== null || isDuration(phase.seconds, story.startedAt, phase.endedAt),
-    ...(phase.noticed && visitorClaims(phase.noticed, story.startedAt, phase.endedAt, observation)),
+    ...(phase.noticed && visitorClaims(phase.noticed, beginningOf(story), phase.endedAt, observation)),
     // A story that is held up shows the words of its finding, and not its outcome.
     ...(phase.blockedBy === null && outcomeClaims(phase, story, observation)),
   };
   requireClaims(INVARIANT, about, claims, story);
+}
+
+/** A part is held to the same claims as a story that is told alone. */
+function checkPart(part: StoryPart, story: StoryView, observation: Observation): void {
+  const { trigger, startedAt, outcome, progress, state } = part;
+  const view = viewOfPart(story, part);
+  const claims = {
+    'it began with its trigger': observation.trace.get(trigger)?.at === startedAt,
+    'it is open while it moves': !progress || state === 'open',
+    ...actionClaims(part, observation),
+    ...(view && progress && { ...stepClaims(view, observation), ...phaseClaims(progress.phase, view, observation) }),
+    ...(outcome && partOutcomeClaims(outcome, part, observation)),
+  };
+  requireClaims(INVARIANT, `the part ${part.actions[0]?.kind}`, claims, story);
 }
 
 function outlineClaims(story: StoryView, { findings, trace }: Observation): Claims {
