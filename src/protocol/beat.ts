@@ -18,6 +18,13 @@ export interface BeatStory {
   readonly caption: string;
   /** How long that caption is expected to hold. */
   readonly span: Micros;
+  /** Set in a joint story, of which the other fields describe the current part. `names` are the subjects of all parts at this step. */
+  readonly joint?: { readonly names: readonly string[]; readonly parts: readonly BeatPart[] };
+}
+
+export interface BeatPart extends Pick<BeatStory, 'trigger' | 'coming'> {
+  /** Its nodes, services or tasks. */
+  readonly names: readonly string[];
 }
 
 /** A time with one caption and at most one stretch of highlights. It lasts until the next beat. */

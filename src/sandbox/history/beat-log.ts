@@ -6,11 +6,12 @@ import { stepSpan } from '../../diagnosis/stories/step-span.ts';
 import type { Told } from '../../diagnosis/tell.ts';
 import type { Observer } from '../../engine/cluster.ts';
 import { deepEqual } from '../../lib/deep-equal.ts';
-import { type Beat, type BeatStory, type ChapterStep, NO_BEATS } from '../../protocol/beat.ts';
+import { type Beat, type BeatStory, NO_BEATS } from '../../protocol/beat.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import { type Highlight, isOfLog } from '../../protocol/highlight.ts';
 import type { World } from '../simulation/world.ts';
 import { concernsStories, diagnose } from '../simulation/world-diagnosis.ts';
+import { beatStoryOf } from './beat-story.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 /** A phase can end by time alone, so a moving story is looked at this often. */
@@ -70,7 +71,7 @@ export class BeatLog implements Observer {
     const { now } = snapshot;
     const told = diagnose(world, snapshot);
     const highlights = snapshot.highlights?.filter(({ topic }) => !isOfLog(topic)) ?? [];
-    const story = storyOf(told);
+    const story = beatStoryOf(told);
     this.#put(now, story, highlights, told);
     const ends = highlights.map(({ until }) => until);
     if (story) ends.push(told.pacing?.until ?? NEVER, now + (world.isLarge ? PERIOD.large : PERIOD.usual));
@@ -108,29 +109,11 @@ function beatAfter(
   const stretch = highlights[0]?.stretch;
   const isNewStretch = stretch !== before?.highlight?.stretch;
   const isNewCaption = story?.caption !== before?.story?.caption || story?.step !== before?.story?.step;
-  if (!isNewStretch && !isNewCaption) return null;
+  // A part can join, or catch up with the current step, and leave the caption as it is.
+  if (!isNewStretch && !isNewCaption && deepEqual(story?.joint?.names, before?.story?.joint?.names)) return null;
   const spans = highlights.filter((one) => one.stretch === stretch).map(({ until, share }) => (until - at) / share);
   const [first] = highlights;
   const highlight = first ? { topic: first.topic, stretch: first.stretch, span: Math.max(...spans) } : null;
   const midway = at + Math.floor(Math.min(...spans) / 2);
   return { at, story, highlight, stop: first && isNewStretch ? midway : isNewCaption ? at : null };
-}
-
-function storyOf({ story, pacing }: Told): BeatStory | null {
-  if (!story || story.phase.is === 'recap') return null;
-  const { trigger, nodes, phase } = story;
-  const steps = story.steps.flatMap((step): ChapterStep[] => (step === 'election' ? [step, 'takeover'] : [step]));
-  const told = story.steps[story.step]!;
-  const step = told === 'election' && (phase.is === 'majority' || phase.is === 'unknown-nodes') ? 'takeover' : told;
-  const caption = pacing?.key ?? `${phase.is} ${trigger}`;
-  const waiting = step === 'down' && phase.is === 'heartbeats' && { namedAs: phase.is };
-  return {
-    trigger,
-    step,
-    ...waiting,
-    coming: steps.slice(steps.indexOf(step) + 1),
-    nodes,
-    caption,
-    span: pacing?.span ?? 0,
-  };
 }

@@ -1,5 +1,7 @@
 /** Moves through a story by its beats: from one stop to the next, or one caption at a time. */
-import type { Micros } from '../../protocol/events.ts';
+import type { EventId, Micros } from '../../protocol/events.ts';
+import { jointsOf, storyIdOf } from '../../protocol/joint-beats.ts';
+import { firstTriggerOf } from '../../protocol/story.ts';
 import { beatsShown, useCluster } from '../state/cluster-store.ts';
 import { useGuide } from '../state/guide.ts';
 import { afterSetup } from '../state/setup-hold.ts';
@@ -36,9 +38,13 @@ export function showPreviousCaption(earliest: Micros = 0): boolean {
   const state = useCluster.getState();
   const { story, now = 0 } = state.snapshot ?? {};
   if (!story) return false;
-  const starts = beatsShown(state)
+  const beats = beatsShown(state);
+  const idOf = (trigger: EventId): EventId => storyIdOf(trigger, jointsOf(beats));
+  const starts = beats
     // Playing does not pause at a caption that has no pace of its own.
-    .filter((beat) => beat.at <= now && beat.story?.trigger === story.trigger && beat.story.span > 0)
+    .filter(
+      (beat) => beat.at <= now && beat.story && idOf(beat.story.trigger) === idOf(story.trigger) && beat.story.span > 0,
+    )
     .filter((beat, index, own) => beat.story?.caption !== own[index - 1]?.story?.caption)
     .map(({ at }) => at);
   const current = story.phase.is === 'recap' ? now : (starts.pop() ?? now);
@@ -51,5 +57,5 @@ export function showPreviousCaption(earliest: Micros = 0): boolean {
 /** Rewinds by one caption, or from the first one to just before the story. */
 export function stepStoryBack(): void {
   const story = useCluster.getState().snapshot?.story;
-  if (story && !showPreviousCaption()) void lookAt({ before: story.trigger });
+  if (story && !showPreviousCaption()) void lookAt({ before: firstTriggerOf(story) });
 }

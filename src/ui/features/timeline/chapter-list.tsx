@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type CSSProperties, type JSX, memo } from 'react';
+import { currentOf } from '../../../protocol/story.ts';
 import { lookAt } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showHistory } from '../../state/side-panel.ts';
@@ -31,7 +32,9 @@ interface Props {
 
 export default memo(function ChapterList({ chapters, current }: Props): JSX.Element {
   const stuck = useCluster(stuckStepOf);
-  const isCounting = useCluster(({ snapshot }) => snapshot?.story?.phase.is === 'heartbeats');
+  const isCounting = useCluster(
+    ({ snapshot }) => snapshot?.story && currentOf(snapshot.story).phase.is === 'heartbeats',
+  );
   const [list, { width }] = useElementSize<HTMLOListElement>();
   const isInStory = current.story !== null || (current.kind === 'gap' && stuck !== undefined);
   const row = { width, measure: useMeasure(), isSolo: width < NARROW_TRACK && isInStory };
@@ -52,7 +55,7 @@ export default memo(function ChapterList({ chapters, current }: Props): JSX.Elem
           item.isCurrent && isCounting && story.step === 'down'
             ? 'heartbeats'
             : (chapter.beats.at(-1)?.story?.namedAs ?? story.step);
-        const [labels, text] = [stepLabels(step, story.nodes), duration ? durationText(duration) : ''];
+        const [labels, text] = [stepLabels(step, story.nodes, chapter.names), duration ? durationText(duration) : ''];
         return <ChapterItem key={key} {...item} look={kind} labels={labels} duration={text} />;
       })}
     </ol>

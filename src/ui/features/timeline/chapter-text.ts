@@ -4,8 +4,21 @@ import { spanText } from '../../../diagnosis/words/span-text.ts';
 import type { ChapterStep } from '../../../protocol/beat.ts';
 import type { Micros } from '../../../protocol/events.ts';
 
-/** Returns the label, and a short form for a narrow chapter. */
-export function stepLabels(step: ChapterStep, nodes: readonly string[]): [whole: string, ...short: string[]] {
+type Labels = [whole: string, ...short: string[]];
+
+const MOST_NAMES = 3;
+
+/** Returns the label, and short forms for a narrow chapter. A step of a joint story has the `names` of its nodes, services or tasks. */
+export function stepLabels(step: ChapterStep, nodes: readonly string[], names: readonly string[] = []): Labels {
+  if (names.length === 0) return plainLabels(step, nodes);
+  const [whole, ...short] = plainLabels(step, []);
+  const others = names.length - 1;
+  const who = names.length > MOST_NAMES ? `${names[0]} +${others}` : names.join(', ');
+  const named = (label: string): string => t`${who}: ${label}`;
+  return [named(whole), ...short.map(named), ...(short.length > 0 ? short : [whole])];
+}
+
+function plainLabels(step: ChapterStep, nodes: readonly string[]): Labels {
   const node = nodes.length === 1 && nodes[0]!.length <= 12 ? nodes[0] : undefined;
   const labels: Record<ChapterStep, [string, ...string[]]> = {
     founded: [t`Swarm founded`, t`Founded`],

@@ -4,6 +4,7 @@
  */
 import type { Beat, BeatStory, ChapterStep } from '../../../protocol/beat.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
+import { jointsOf, namesOf, storyIdOf } from '../../../protocol/joint-beats.ts';
 import type { ActionEntry } from './use-actions.ts';
 
 export interface Chapter {
@@ -16,6 +17,8 @@ export interface Chapter {
   entries: readonly ActionEntry[];
   duration?: Micros | undefined;
   story: BeatStory | null;
+  /** The nodes, services or tasks that a step of a joint story is about. */
+  names: readonly string[];
   /** Empty if the chapter has not begun. `from` is then infinite. */
   beats: Beat[];
   from: Micros;
@@ -90,19 +93,20 @@ export function chaptersOf(
   focus: ChapterFocus,
   textWidth: (text: string) => number,
 ): Chapter[] {
-  const { current, width } = focus;
+  const { width } = focus;
+  const [from, to] = openEntries(entries, beats, focus);
   const pixelsOf = ({ kind, entries: [entry] }: Chapter): number => {
     if (kind === 'action') return Math.min(WIDTHS.longestName, textWidth(entry!.briefName) + WIDTHS.padding);
     return kind === 'earlier' || kind === 'later' ? Math.min(WIDTHS.fold, width / 4) : 0;
   };
   const roomBeside = (list: readonly Chapter[]): number => width - sum(list.map(pixelsOf));
   const named = entries.map((entry) => closed(entry, beats));
-  let open = opened(entries[current]!, beats, focus.open);
+  let open = entries.slice(from, to + 1).flatMap((entry) => opened(entry, beats, focus.open));
   const shown = (first: number, last: number): Chapter[] => [
     ...(first > 1 ? [spanning('earlier', entries.slice(0, first))] : []),
-    ...named.slice(first > 1 ? first : 0, current),
+    ...named.slice(first > 1 ? first : 0, from),
     ...open,
-    ...named.slice(current + 1, last + 1),
+    ...named.slice(to + 1, last + 1),
     ...(last + 1 < entries.length ? [spanning('later', entries.slice(last + 1))] : []),
   ];
   const weigh = (chapter: Chapter): number => {
@@ -110,14 +114,15 @@ export function chaptersOf(
     return focus.isStuck && chapter === open.at(-1) ? GAP_WEIGHTS.most : weightOf(chapter, focus);
   };
   // A narrow track has room for either the steps or the names.
-  const isCramped = open.length > 1 && roomBeside(shown(current, current)) < WIDTHS.leastStep * sum(open.map(weigh));
+  const isCramped = open.length > 1 && roomBeside(shown(from, to)) < WIDTHS.leastStep * sum(open.map(weigh));
   const prefersNames = entries.length > (width < WIDTHS.leastStory ? 1 : 2);
-  if (isCramped && focus.isOver && prefersNames) open = [named[current]!];
-  else if (isCramped || entries.length === 1) for (const one of [named[0]!, open[0]!]) one.kind = 'gap';
+  if (isCramped && focus.isOver && prefersNames) open = named.slice(from, to + 1);
+  else if (isCramped || entries.length === 1)
+    for (const one of [named[0]!, ...open]) if (one.kind === 'action') one.kind = 'gap';
 
   const perStep = Math.max(WIDTHS.step, width / 13);
   const reserved = open.length > 1 ? perStep * sum(open.map(weigh)) : 0;
-  let [first, last] = [current, current];
+  let [first, last] = [from, to];
   for (let count = -1; count < last - first; ) {
     count = last - first;
     if (first > 0 && roomBeside(shown(first - 1, last)) >= reserved) first--;
@@ -130,8 +135,17 @@ export function chaptersOf(
   return chapters.map((chapter, index) => ({ ...chapter, left: sum(shares.slice(0, index)), width: shares[index]! }));
 }
 
+/** Returns the first and the last entry to open: all those of a joint story if their steps have room, and otherwise the current one. */
+function openEntries(entries: readonly ActionEntry[], beats: readonly Beat[], focus: ChapterFocus): [number, number] {
+  const { current, open, width } = focus;
+  const joint = open === null ? undefined : jointsOf(beats).get(open)?.first;
+  const own = entries.flatMap((entry, index) => (index === current || entry.joint === joint ? index : []));
+  const steps = sum(own.map((index) => entries[index]!.chapters.length));
+  return steps * WIDTHS.leastStep <= width ? [own[0]!, own.at(-1)!] : [current, current];
+}
+
 function emptyChapter(kind: Chapter['kind'], story: BeatStory | null, from: Micros): Chapter {
-  return { kind, story, entries: [], beats: [], from, until: null, left: 0, width: 0 };
+  return { kind, story, names: [], entries: [], beats: [], from, until: null, left: 0, width: 0 };
 }
 
 /** Its time is to scale. */
@@ -153,23 +167,36 @@ function closed(entry: ActionEntry, beats: readonly Beat[]): Chapter {
 /** Returns the entry's name, followed by the steps of one story and of those that earlier actions have begun. */
 function opened(entry: ActionEntry, beats: readonly Beat[], open: EventId | null): Chapter[] {
   const chapters = [spanning('action', [entry])];
+  const joints = jointsOf(beats);
+  const isOpen = (trigger: EventId): boolean => open !== null && storyIdOf(trigger, joints) === storyIdOf(open, joints);
   for (const [index, beat] of beats.entries()) {
     const next = beats[index + 1];
     if ((next?.at ?? NEVER) <= entry.from || beat.at >= (entry.until ?? NEVER)) continue;
     const trigger = beat.story?.trigger ?? NEVER;
-    const isShown = trigger === open || (trigger < entry.after && beat.at > entry.from);
+    const isShown = isOpen(trigger) || (trigger < entry.after && beat.at > entry.from);
     const [at, story] = [Math.max(beat.at, entry.from), isShown ? beat.story : null];
     if (chapters.at(-1)!.story?.step !== story?.step) {
       chapters.at(-1)!.until = at;
       chapters.push({ ...emptyChapter(story ? 'step' : 'gap', story, at), until: entry.until });
     }
     chapters.at(-1)!.beats.push({ ...beat, at });
-    if (story) chapters.at(-1)!.duration = next?.lasted;
+    if (!story) continue;
+    chapters.at(-1)!.duration = next?.lasted;
+    chapters.at(-1)!.names = [...new Set([...chapters.at(-1)!.names, ...namesOf(story, joints)])];
   }
   const moving = beats.at(-1)?.story;
-  if (entry.until !== null || moving?.trigger !== open) return chapters;
-  const coming = moving.coming.map((step) => emptyChapter('coming', { ...moving, step }, NEVER));
-  return [...chapters, ...coming, emptyChapter('gap', null, NEVER)];
+  if (entry.until !== null || !moving || !isOpen(moving.trigger)) return chapters;
+  return [...chapters, ...comingAfter(moving), emptyChapter('gap', null, NEVER)];
+}
+
+/** A step that several parts of a joint story have ahead of them is one chapter. */
+function comingAfter(story: BeatStory): Chapter[] {
+  const parts = story.joint?.parts ?? [{ names: [], coming: story.coming }];
+  const steps = parts.toSorted((a, b) => b.coming.length - a.coming.length).flatMap(({ coming }) => coming);
+  return [...new Set(steps)].map((step) => ({
+    ...emptyChapter('coming', { ...story, step }, NEVER),
+    names: [...new Set(parts.flatMap(({ names, coming }) => (coming.includes(step) ? names : [])))],
+  }));
 }
 
 function weightOf({ story, beats, from, until }: Chapter, { growth }: ChapterFocus): number {

@@ -1,4 +1,4 @@
-/** The History's actions. One at a time opens to its steps, and one step to its events. */
+/** The History's actions. One at a time opens to its steps, together with those of the same joint story, and one step to its events. */
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { Fragment, type JSX, type ReactNode } from 'react';
@@ -54,6 +54,8 @@ export function HistoryActions(): JSX.Element {
   const { action, step } = chosen ?? { action: entries.slice(1).at(-1)?.key, step: null };
   const unfold = (action: string | null, step: number | null): void =>
     useSidePanel.setState({ unfolded: { history, action, step } });
+  const joint = entries.find(({ key }) => key === action)?.joint ?? null;
+  const first = entries.find((entry) => entry.key === action || (joint !== null && entry.joint === joint));
   const current = useCluster((state) =>
     entries.findLastIndex(({ after }, index) => index === 0 || !isPast(state) || after < state.snapshot!.eventCount),
   );
@@ -61,10 +63,13 @@ export function HistoryActions(): JSX.Element {
     <ol className="text-small">
       {entries.map((entry, index) => {
         const { key, name } = entry;
-        const isOpen = key === action;
+        const isOpen = key === action || (joint !== null && entry.joint === joint);
         return (
           <Fragment key={key}>
-            <li ref={isOpen ? (chosen ? reveal : follow) : null} className="scroll-mb-7 border-t border-line">
+            <li
+              ref={chosen ? (key === action ? reveal : null) : entry === first ? follow : null}
+              className="scroll-mb-7 border-t border-line"
+            >
               <div className={`flex items-center gap-1 pr-4 ${index > current ? 'text-t3' : ''}`}>
                 <Fold isOpen={isOpen} onClick={() => unfold(isOpen ? null : key, null)}>
                   <time className="text-small text-t3">{timeText(entry.from, 0)}</time>
@@ -77,7 +82,7 @@ export function HistoryActions(): JSX.Element {
                   entry={entry}
                   upTo={entries[index + 1]?.after}
                   isCurrent={index === current}
-                  open={step}
+                  open={key === action ? step : null}
                   onOpen={(one) => unfold(key, one)}
                 />
               )}

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import type { Beat, ChapterStep } from '../../../protocol/beat.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
+import { jointsOf, namesOf, storyIdOf } from '../../../protocol/joint-beats.ts';
 import type { PastAction } from '../../../protocol/undo.ts';
 import type { LookTarget } from '../../../protocol/worker-messages.ts';
 import { actionName } from '../../actions/action-name.ts';
@@ -36,6 +37,8 @@ export interface ActionEntry {
   /** Shows the cluster just before it. */
   before: LookTarget;
   chapters: ActionChapter[];
+  /** The entries whose stories are joint share this id. */
+  joint: EventId | null;
 }
 
 /** A story that begins with such a step, this long after the last action, has begun by itself. */
@@ -44,7 +47,7 @@ const PROMPTED_WITHIN: Micros = 10_000_000;
 
 function entryOf(kind: ActionEntry['kind'], from: Micros, after: EventId, name: string, briefName = name): ActionEntry {
   const before = { at: Math.max(0, from - 1) };
-  return { key: '', kind, name, briefName, from, until: null, after, before, chapters: [] };
+  return { key: '', kind, name, briefName, from, until: null, after, before, chapters: [], joint: null };
 }
 
 export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]): ActionEntry[] {
@@ -56,12 +59,21 @@ export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]
   }
   let [own, newest] = [0, 0];
   let chapter: ActionChapter | undefined;
+  let names: string[] = [];
+  const joints = jointsOf(beats);
   for (const [index, { at, story, lasted }] of beats.entries()) {
     if (chapter && lasted) chapter.duration = lasted;
     const previous = beats[index - 1]?.story;
     if (!story) continue;
-    const [label] = stepLabels(story.namedAs ?? story.step, story.nodes);
-    if (chapter && story.trigger === previous?.trigger && story.step === previous.step) {
+    const joint = joints.get(story.trigger)?.first ?? null;
+    // A second action's step is listed under that action, even if the first action is at the same step.
+    const isSameStory =
+      story.trigger === previous?.trigger ||
+      (previous && storyIdOf(previous.trigger, joints) === joint && (entries[own + 1]?.from ?? at + 1) > at);
+    const goesOn = isSameStory && story.step === previous?.step;
+    names = [...new Set([...(goesOn ? names : []), ...namesOf(story, joints)])];
+    const [label] = stepLabels(story.namedAs ?? story.step, story.nodes, names);
+    if (chapter && goesOn) {
       chapter.label = label;
       continue;
     }
@@ -72,7 +84,8 @@ export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]
       entries.splice(++own, 0, entryOf('unprompted', at, story.trigger - 1, label));
     newest = Math.max(newest, story.trigger);
     const origin = entries.findLastIndex((entry) => entry.after < story.trigger);
-    const continues = origin < own ? (entries[origin]?.briefName ?? null) : null;
+    if (joint !== null) for (const entry of [entries[origin], entries[own]]) if (entry) entry.joint = joint;
+    const continues = origin < own && joint === null ? (entries[origin]?.briefName ?? null) : null;
     entries[own]!.chapters.push((chapter = { step: story.step, label, from: at, duration: null, continues }));
   }
   return entries.map((one, row) => ({ ...one, key: `${row} ${one.from}`, until: entries[row + 1]?.from ?? null }));

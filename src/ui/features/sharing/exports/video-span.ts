@@ -1,6 +1,7 @@
 /** The parts of the recording that Share offers as a video. */
 import type { Beat } from '../../../../protocol/beat.ts';
 import type { Micros } from '../../../../protocol/events.ts';
+import { jointsOf, storyIdOf } from '../../../../protocol/joint-beats.ts';
 
 export interface Span {
   from: Micros;
@@ -17,7 +18,9 @@ export const recentSpan = (now: Micros): Span => ({ from: Math.max(0, now - RECE
 export function storySpan(beats: readonly Beat[], now: Micros, end: Micros): Span | null {
   const trigger = beats.findLast(({ at, story }) => story && at <= now)?.story?.trigger;
   if (trigger === undefined) return null;
-  const isOwn = ({ story }: Beat): boolean => story?.trigger === trigger;
+  const joints = jointsOf(beats);
+  const isOwn = ({ story }: Beat): boolean =>
+    story !== null && storyIdOf(story.trigger, joints) === storyIdOf(trigger, joints);
   const [first, last] = [beats.findIndex(isOwn), beats.findLastIndex(isOwn)];
   // The margins must not reach into another story.
   const calmSince = beats.slice(0, first).findLastIndex(({ story }) => story) + 1;

@@ -1,0 +1,44 @@
+/** Reduces a moving story to what a beat keeps of it. */
+import type { Told } from '../../diagnosis/tell.ts';
+import type { BeatStory, ChapterStep } from '../../protocol/beat.ts';
+import { currentOf, type StoryPart, type StoryView, subjectsOf, viewOfPart } from '../../protocol/story.ts';
+
+type Position = Pick<BeatStory, 'step' | 'namedAs' | 'coming'>;
+
+export function beatStoryOf({ story, pacing }: Told): BeatStory | null {
+  if (!story || story.phase.is === 'recap') return null;
+  const current = currentOf(story);
+  const { trigger, nodes, phase } = current;
+  const position = positionOf(current);
+  return {
+    trigger,
+    ...position,
+    nodes,
+    caption: pacing?.key ?? `${phase.is} ${trigger}`,
+    span: pacing?.span ?? 0,
+    ...(story.parts && { joint: jointOf(story, story.parts, position) }),
+  };
+}
+
+function positionOf(story: StoryView): Position {
+  const { phase } = story;
+  const steps = story.steps.flatMap((step): ChapterStep[] => (step === 'election' ? [step, 'takeover'] : [step]));
+  const told = story.steps[story.step]!;
+  const step = told === 'election' && (phase.is === 'majority' || phase.is === 'unknown-nodes') ? 'takeover' : told;
+  const waiting = step === 'down' && phase.is === 'heartbeats' && { namedAs: phase.is };
+  return { step, ...waiting, coming: steps.slice(steps.indexOf(step) + 1) };
+}
+
+const nameOf = ({ step, namedAs }: Position): ChapterStep => namedAs ?? step;
+
+function jointOf(story: StoryView, parts: readonly StoryPart[], current: Position): NonNullable<BeatStory['joint']> {
+  const all = parts.map((part) => {
+    const view = viewOfPart(story, part);
+    return { trigger: part.trigger, names: subjectsOf(part.actions), position: view && positionOf(view) };
+  });
+  const alike = all.filter(({ position }) => position && nameOf(position) === nameOf(current));
+  return {
+    names: [...new Set(alike.flatMap(({ names }) => names))],
+    parts: all.map(({ trigger, names, position }) => ({ trigger, names, coming: position?.coming ?? [] })),
+  };
+}
