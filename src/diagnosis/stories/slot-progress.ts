@@ -148,7 +148,8 @@ export function filledAt(records: readonly TaskRecord[], replaced: ReadonlySet<T
     const ends = own.flatMap((one) => [
       replaced.has(one) ? null : one.running,
       one.left,
-      one.stopped?.isRemoved ? one.stopped : null,
+      // No other node takes over the slot of a global service.
+      one.stopped?.isRemoved || (one.slotNumber === 0 && !replaced.has(one)) ? one.stopped : null,
     ]);
     return Math.min(earliest(ends)?.at ?? Number.POSITIVE_INFINITY, since.at + PATIENCE);
   });

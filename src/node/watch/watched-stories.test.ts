@@ -157,11 +157,11 @@ describe('a node that is marked Down', () => {
     expect(captionAfter(1)).toContain('cannot pull its image');
   });
 
-  it('is told apart from a later one', () => {
+  it('is told together with a later one while its tasks are replaced', () => {
     putNode('n1', 'down');
     captionAfter(1);
     putNode('n2', 'down');
-    expect(captionAfter(1)).toBe(DOWN);
+    expect(captionAfter(1)).toBe(DOWN.replace('n2 is', 'n1 and n2 are'));
     expect(problems()).toEqual(['node-down n1', 'node-down n2']);
   });
 

@@ -18,7 +18,7 @@ testSentences([
     name: 'a drain meets a task that waits to start',
     moves: [...ROLLED_BACK_TYPO, docker('node update --availability drain node2'), 'wait 30'],
     phase: { delayed: ['web.4'] },
-    says: /A task that waits to start there may stay.*One of its tasks has not ended yet/s,
+    says: /A task that waits to start on node2 may stay.*One of its tasks has not ended yet/s,
     never: /stops web\.4/,
   },
 ]);

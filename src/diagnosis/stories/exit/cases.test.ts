@@ -4,7 +4,7 @@ testSentences([
   {
     name: 'all killed containers are replaced',
     moves: [...[1, 2, 3, 4, 5].map((node) => docker('kill $(docker ps -q)', node)), 'wait 9'],
-    says: /is running again/,
+    says: /^web\.1, web\.2, web\.3 and 3 more were replaced/,
   },
   {
     name: 'a task that no client calls is killed',

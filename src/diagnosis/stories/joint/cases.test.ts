@@ -51,8 +51,8 @@ test.each([
   {
     name: 'containers of two services are killed',
     before: [...API, 'kill web.1', 'wait 1', 'kill api.2'],
-    headline: /^web\.1 and api\.2 were killed\./,
-    recap: /^web\.1 and api\.2 were replaced\./,
+    headline: /^api\.2 and web\.1 were killed\./,
+    recap: /^api\.2 and web\.1 were replaced\./,
   },
   {
     name: 'two containers of one service are killed',
@@ -146,6 +146,7 @@ test('a joint story begins with its first action, and has the findings of all', 
 });
 
 test('the second sentence tells the steps of the older action too', async () => {
-  const { transcript } = await read(...API, '!power-off node2', 'wait 5', '!power-off node5', 'wait 30');
-  expect(transcript).toMatch(/gives up on node2 and node5\.\n(.*\n)?.*The scheduler places.*\n.*gives up on node5\./);
+  const reader = await read('!power-off node4', 'wait 11', 'kill web.1', 'wait 4');
+  expect(reader.verdict.story?.phase.is).toBe('restart-delay');
+  expect(reader.transcript).toMatch(/A new web\.1 is assigned.*\n(.*\n)?.*The scheduler places/);
 });

@@ -22,9 +22,11 @@ export type ClauseKind =
   | 'held-up'
   | 'changed';
 
+const byNumber = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
+
 export function clauseText(kind: ClauseKind, subjects: readonly string[]): string {
   const count = subjects.length;
-  const names = kind === 'kill' || kind === 'replaced' ? taskList(subjects) : listOf(subjects);
+  const names = kind === 'kill' || kind === 'replaced' ? taskList(subjects.toSorted(byNumber)) : listOf(subjects);
   switch (kind) {
     case 'power':
       return plural(count, { one: `${names} is powered off`, other: `${names} are powered off` });

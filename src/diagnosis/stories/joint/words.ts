@@ -3,8 +3,10 @@ import { plural, t } from '@lingui/core/macro';
 import { type StoryOutcome, type StoryPart, type StoryPhase, subjectsOf } from '../../../protocol/story.ts';
 import { type CaptionText, listOf } from '../../words/wording.ts';
 import { drainRecap } from '../drain/words.ts';
+import { jobRecap } from '../job/words.ts';
 import { lossRecap } from '../loss/words.ts';
 import { type Outcome, type Phase, taskList } from '../shared-words.ts';
+import { updateRecap } from '../update/words.ts';
 import { isLoss } from './headline.ts';
 
 /** Returns the headline of the phase, unless that would only repeat the action. `text` is what the phase says alone. */
@@ -21,8 +23,17 @@ export function stepText(phase: StoryPhase, text: CaptionText): string {
     }
     case 'draining': {
       const [tasks, node] = [taskList(phase.tasks), phase.node];
+      if (!tasks && phase.delayed) return t`A task that waits to start on ${node} may stay until its wait is over.`;
       return tasks ? t`The leader stops ${tasks} on ${node}.` : t`The leader replaces the tasks of ${node}.`;
     }
+    case 'leader-stopped': {
+      const { leader } = phase;
+      return t`The disk of ${leader} was too full to store a change.`;
+    }
+    case 'down':
+      return phase.seconds === null ? text.rest : text.lead;
+    case 'unknown-nodes':
+      return phase.isForced ? text.rest : text.lead;
     case 'healed':
     case 'task-failed':
     case 'quorum-lost':
@@ -55,7 +66,21 @@ function outcomesOf<Name extends StoryOutcome['is']>(name: Name, parts: readonly
 
 /** Says the most surprising result of any part. Returns an empty string if the headline has said it all. */
 export function resultText(parts: readonly StoryPart[]): string {
-  return lossText(parts) || drainText(parts) || returnText(parts) || imageText(parts) || startedText(parts);
+  return (
+    shortfallText(parts) ||
+    lossText(parts) ||
+    drainText(parts) ||
+    returnText(parts) ||
+    imageText(parts) ||
+    startedText(parts)
+  );
+}
+
+/** A job or an update can end without having done all that was asked of it. */
+function shortfallText(parts: readonly StoryPart[]): string {
+  const job = outcomesOf('job', parts).find(({ unfinished }) => unfinished);
+  const update = outcomesOf('update', parts).find(({ skipped, isAutomatic }) => skipped || isAutomatic);
+  return (job ? jobRecap(job, '') : update && updateRecap(update, ''))?.rest ?? '';
 }
 
 /** The losses are summed up as one, but only when all of them are over. */
@@ -93,7 +118,7 @@ function returnText(parts: readonly StoryPart[]): string {
 }
 
 function imageText(parts: readonly StoryPart[]): string {
-  const [update, other] = outcomesOf('update', parts).filter(({ keepsImage, skipped }) => !keepsImage && !skipped);
+  const [update, other] = outcomesOf('update', parts).filter(({ keepsImage }) => !keepsImage);
   if (!update) return '';
   const { service, image } = update;
   if (!other) return t`${service} runs ${image}.`;

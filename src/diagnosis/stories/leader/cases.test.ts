@@ -16,7 +16,7 @@ testSentences([
       docker('swarm init --force-new-cluster'),
       'wait 1',
     ],
-    says: /^node1 has forced a new cluster/,
+    says: /^node3, node4 and node5 are powered off, and node1 forced a new cluster/,
   },
   {
     name: 'a new cluster is forced on the only manager',

@@ -39,7 +39,7 @@ testSentences([
     name: 'tasks move twice behind a partition',
     moves: ['!partition node3 node1', 'wait 20.5'],
     phase: { placements: [{ task: 'web.2' }, { task: 'web.4' }] },
-    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
+    says: /^A partition has cut off node2, node4 and node5\. The scheduler places/,
   },
   {
     name: 'two nodes are powered off together',
@@ -88,7 +88,7 @@ testSentences([
   {
     name: 'one node is disconnected as another leaves',
     moves: ['!cable-cut node3', 'wait 0.5', docker('swarm leave', 5), 'wait 1'],
-    says: /node3 and node5 no longer report to the swarm/,
+    says: /^node3 is disconnected, and node5 has left the swarm/,
   },
   {
     name: 'a manager fails before another has rejoined',
@@ -184,7 +184,7 @@ testSentences([
     name: 'one task of a new service was placed on a dead node',
     moves: ['!power-off node4', docker('service create -d --name w2 --replicas 5 nginx'), 'wait 14.2'],
     phase: { placements: [{ task: expect.stringMatching(/^w2\./) }, { task: 'web.5' }] },
-    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
+    says: /^node4 is powered off, and w2 is being deployed\. The scheduler places/,
   },
   {
     name: 'a node fails with the only task of a job',
@@ -206,7 +206,7 @@ testSentences([
       'wait 55',
     ],
     phase: { outcome: { hasMovedEarlier: true } },
-    says: /^The swarm has recovered from losing node1/,
+    says: /^web was updated, and the swarm has recovered from losing node1/,
     never: /no node suits/,
   },
   {
@@ -236,7 +236,7 @@ testSentences([
     name: 'a task leaves its volume on one node while another is lost',
     start: 'voting-app',
     moves: ['!cable-cut node3', 'wait 8', '!power-off node5', 'wait 20'],
-    says: /^The swarm carries on without node5\. The lost tasks run again/,
+    says: /^The swarm carries on without node3 and node5\./,
     never: /without node5\. db\.1|has recovered/,
   },
   {
@@ -248,13 +248,13 @@ testSentences([
       'wait 20',
     ],
     phase: { outcome: { moved: [] } },
-    says: /^The swarm carries on without node5/,
+    says: /^web was updated, and the swarm carries on without node5/,
   },
   {
     name: 'a scale-up gives way to the loss of a node that had one of its tasks',
     moves: ['!power-off node4', 'wait 2', docker('service scale -d web=12'), 'wait 14'],
     phase: { placements: [{ task: 'web.5' }, { task: 'web.9' }] },
-    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
+    says: /^node4 is powered off, and web is being scaled\. The scheduler places/,
   },
   {
     name: 'a long restart delay holds up only one of two replacements',

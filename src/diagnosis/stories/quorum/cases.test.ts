@@ -56,7 +56,7 @@ testSentences([
   {
     name: 'all managers are disconnected',
     moves: ['!cable-cut node1', '!cable-cut node2', '!cable-cut node3', 'wait 2'],
-    says: /Without node1, node2 and node3, the quorum is lost/,
+    says: /^node1, node2 and node3 are disconnected, and the quorum is lost/,
   },
   {
     name: 'all managers are off',

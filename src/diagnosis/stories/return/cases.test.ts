@@ -34,7 +34,7 @@ testSentences([
       '!link-mend node4 node2',
       'wait 10',
     ],
-    says: /^No candidate has 3 votes in term 7/,
+    says: /^.* No candidate has 3 votes in term 7/,
     never: /still waits for node2/,
   },
   {
@@ -76,7 +76,7 @@ testSentences([
     name: 'the only manager is reconnected',
     start: '1+2',
     moves: ['!cable-cut node1', 'wait 40', '!cable-mend node1'],
-    says: /^The links to node2 and node3 are restored/,
+    says: /^Links to node2 and node3 are restored/,
     never: /node1 is back/,
   },
   {
@@ -89,7 +89,7 @@ testSentences([
       'wait 10',
       '!power-on node2',
     ],
-    says: /^node2 is back\. It contacts a manager/,
+    says: /^.* node2 is back\. node2 is about to rejoin the swarm/,
   },
   {
     name: 'the only manager restarts while clients send',

@@ -48,7 +48,7 @@ testSentences([
       docker('node demote node3'),
       'wait 3',
     ],
-    says: /^a\.3 has started/,
+    says: /^a is being deployed, and node3 was demoted\. a\.3 has started/,
   },
   {
     name: 'a service of the voting app is scaled',
@@ -71,7 +71,7 @@ testSentences([
       'wait 0.4',
     ],
     phase: { placements: expect.arrayContaining([{ task: 'b_db.1', node: 'node4' }]) },
-    says: /^The scheduler places/,
+    says: /^b_app and b_db are being deployed\. The scheduler places/,
   },
   {
     name: 'a service is scaled to 0 while a disconnected node runs its task',

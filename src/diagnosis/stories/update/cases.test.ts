@@ -90,7 +90,7 @@ testSentences([
       docker('node update --availability drain node4'),
       'wait 40',
     ],
-    says: /^web is back at its previous version\. A new task was stopped, because its node was drained/,
+    says: /^web was rolled back, and node4 is drained\. A new task was stopped, because its node was drained/,
   },
   {
     name: 'a start-first update counts a slot once',
@@ -119,7 +119,7 @@ testSentences([
   {
     name: 'scaling starts a stuck update again',
     moves: ['!power-off node4', UPDATE, 'wait 40', docker('service scale -d web=8'), 'wait 5'],
-    says: /^Updating web/,
+    says: /^.* web is being updated.* Updating web/,
   },
   {
     name: 'a service is scaled during its rollback',
@@ -148,7 +148,7 @@ testSentences([
       docker('kill $(docker ps -q)', 2),
       'wait 8',
     ],
-    says: /^Updating web.*ended from outside/,
+    says: /^web is being updated, and web\.4 was killed\. Updating web/,
     phase: { is: 'updating', end: 'killed' },
     neverShows: { code: 'update-paused' },
   },
@@ -228,7 +228,7 @@ testSentences([
       'wait 11',
     ],
     phase: { outcome: { done: 6 } },
-    says: /was updated in \d+ s\. Changes: image 1\.26 to 1\.27/,
+    says: /^web was updated, node2 is drained, and web\.3 was killed/,
   },
   {
     name: 'a global service whose tasks have all failed is updated',
@@ -260,7 +260,7 @@ testSentences([
       'wait 8',
     ],
     phase: { outcome: { done: 5, added: 1 } },
-    says: /was updated in \d+ s\. Its tasks run nginx:1\.27/,
+    says: /^g was updated, and node4 has rejoined/,
   },
   {
     name: 'a rollback has nothing to replace on a paused node',
@@ -285,7 +285,7 @@ testSentences([
       docker('service update -d --env-add A=1 psql'),
       'wait 15',
     ],
-    says: /^psql was updated/,
+    says: /^node2 has rejoined, and psql was updated/,
     never: /All tasks of psql are replaced.*Now replacing/s,
   },
   {

@@ -69,15 +69,28 @@ test('a task that ends by itself has an entry of its own', async () => {
   expect(entries(viewer).map(({ kind }) => kind)).toEqual(['setup', 'action', 'unprompted']);
 });
 
-test('a step names the earlier action that it continues', async () => {
+test('the steps of overlapping actions are named with their nodes', async () => {
   const viewer = await play([]);
   for (const node of ['node1', 'node4']) {
     await viewer.call({ call: 'advance', seconds: 6 });
     await viewer.kill(node);
   }
   await viewer.call({ call: 'advance', seconds: 90 });
-  const origins = Object.fromEntries(entries(viewer)[2].chapters.map(({ label, continues }) => [label, continues]));
-  expect(origins).toMatchObject({ 'Node fails': null, Election: 'kill node1' });
+  const [, first, second] = entries(viewer);
+  const labels = [...first.chapters, ...second.chapters].map(({ label }) => label);
+  const expected = ['node1: Leader fails', 'node4: Node fails', 'node1: Election', 'node1, node4: Heartbeats missed'];
+  expect(labels.filter((label) => expected.includes(label))).toEqual(expected);
+  expect(labels).toEqual(expect.arrayContaining(['node1: Marked Down', 'node4: Marked Down']));
+  expect(second.joint).toBe(first.joint);
+});
+
+test('a step names the earlier action that it continues', async () => {
+  const viewer = await play([]);
+  await viewer.kill('node4');
+  await viewer.call({ call: 'advance', seconds: 6 });
+  await viewer.run('docker network create -d overlay back');
+  await viewer.call({ call: 'advance', seconds: 60 });
+  expect(entries(viewer)[2].chapters.at(-1)).toMatchObject({ label: 'Tasks rescheduled', continues: 'kill node4' });
 });
 
 test.each([
