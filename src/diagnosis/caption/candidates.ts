@@ -16,8 +16,6 @@ export interface Candidate {
 
 /** A successful request counts as an answer for this long. Then a problem that it did not meet returns. */
 const ANSWER_FOR: Micros = 12_000_000;
-/** A blocking command returns a little before the recap of its story is dated. */
-const AFTER_COMMAND: Micros = 500_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
 export const SOURCES: readonly ((moment: Moment) => Candidate[])[] = [ofPage, ofRequest, ofFindings, ofStory];
@@ -37,7 +35,7 @@ function ofRequest({ now, typedRequest: request, story }: Moment): Candidate[] {
   if (!request) return [];
   const since = now - request.endedAt > LOOP_GAP ? request.endedAt : request.run.since;
   const isAnswer = !hasFailed(request) && now - request.run.since < ANSWER_FOR;
-  const isOvertaken = endOf(story) > since + AFTER_COMMAND;
+  const isOvertaken = endOf(story) > since;
   const candidate: Candidate = { tier: isAnswer ? 'answer' : 'news', since, topic: { is: 'request', request } };
   return isOvertaken ? [] : [candidate];
 }
@@ -56,7 +54,7 @@ export const isMoving = (story: StoryView | null | undefined): boolean => endOf(
 /** Without a story, it is before everything. */
 function endOf(story: StoryView | null | undefined): Micros {
   if (!story) return -1;
-  return story.phase.is === 'recap' ? story.startedAt + story.phase.seconds * 1e6 : NEVER;
+  return story.phase.is === 'recap' ? story.phase.endedAt : NEVER;
 }
 
 function ofFindings(moment: Moment): Candidate[] {

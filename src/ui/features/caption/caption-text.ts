@@ -4,12 +4,12 @@ import { type CaptionChoice, chooseCaption } from '../../../diagnosis/caption/ca
 import { describeFinding } from '../../../diagnosis/caption/finding-caption.ts';
 import type { Moment, Topic } from '../../../diagnosis/caption/moment.ts';
 import { withSecondLine } from '../../../diagnosis/caption/second-line.ts';
-import { describePhase, describeRecap } from '../../../diagnosis/stories/story-words.ts';
+import { describeStory } from '../../../diagnosis/stories/story-words.ts';
 import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { FailureReport } from '../../../protocol/failure-test.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import type { StoryView } from '../../../protocol/story.ts';
+import { currentOf, type StoryView } from '../../../protocol/story.ts';
 import { atLevel } from '../../narration/levels.ts';
 import type { Followed } from '../../state/followed.ts';
 import type { NarratorLevel } from '../../state/settings.ts';
@@ -52,7 +52,7 @@ const WORDS: { [Name in Topic['is']]: Words<Name> } = {
     describeHold(snapshot, view === 'raft' && hasMoves, isPlaying),
   'followed-request': (_, snapshot, { followed }) => stepCaption(followed!, snapshot),
   request: ({ request }, snapshot) => typedCaption(request, snapshot),
-  story: ({ story }, _, reader) => ({ ...describeStory(story, reader), why: subjectOf(story) }),
+  story: ({ story }, _, reader) => ({ ...storyText(story, reader), why: subjectOf(currentOf(story)) }),
   finding: ({ finding }, { findings }) => describeFinding(finding, findings!),
   report: (_, __, { report }) => say(report!.headline, report!.lead),
   healthy: (_, snapshot, reader) => describeHealthy(snapshot, reader),
@@ -60,9 +60,10 @@ const WORDS: { [Name in Topic['is']]: Words<Name> } = {
 };
 
 /** While virtual time plays, a step leaves time for only its first sentence. A real swarm cannot be paused to read on. */
-function describeStory(story: StoryView, { level, isPlaying, isWatched, eventWithId }: Reader): CaptionText {
+function storyText(story: StoryView, { level, isPlaying, isWatched, eventWithId }: Reader): CaptionText {
   const { phase } = story;
-  const text = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase);
+  const { isJoint, ...text } = describeStory(story);
+  if (isJoint) return text;
   if (isPlaying && !isWatched && phase.is !== 'recap') return { ...text, rest: '' };
   return atLevel(text, phase.is, level, eventWithId(story.cause));
 }
