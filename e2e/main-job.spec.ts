@@ -42,7 +42,7 @@ test('one click on "Kill the leader" reaches a recap at a readable pace, and a c
           /cannot know yet which nodes are alive/,
           /^The leader waits before it gives up on node1\./,
           /^node1 is marked Down/,
-          /^The scheduler places each replacement task/,
+          /^The scheduler places .* on node\d/,
           new RegExp(`^The swarm has recovered from losing node1\\. ${leader} is the new leader`),
         ].map((text) => expect.stringMatching(text)),
       ),

@@ -27,6 +27,7 @@ import type { LogSubscription } from './manager/messages.ts';
 import { hostOf } from './manager/raft-node.ts';
 import { Attachments, type AttachmentsState, initialAttachments } from './network/attachments.ts';
 import type { Fabric } from './network/flows/fabric.ts';
+import { noteReleased } from './network/former-addresses.ts';
 import type { NetworkDb } from './network/gossip/network-db.ts';
 import type { LocalNetworkInfo } from './network/local-bridges.ts';
 import { peersOf, servicesOn } from './network/network-inspect.ts';
@@ -153,6 +154,7 @@ export class Machine {
       listensOn: (port, protocol) => this.listensOn(port, protocol),
       container: (ref) => this.runtime.find(ref),
       task: (id) => state.swarm.agent?.tasks.get(id)?.task ?? state.executor.operations[id]?.task ?? null,
+      released: (sandbox, interfaces) => noteReleased(fabric.state.formerAddresses, name, sandbox, interfaces),
       networkEvent: (action, network) => this.dockerd.overlayEvent(action, network),
       lenientJoins: outlet.lenientJoins,
     });

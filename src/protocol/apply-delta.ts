@@ -72,6 +72,7 @@ const noNetwork: NetworkView = {
   endpoints: [],
   balancers: [],
   pointers: [],
+  formerAddresses: [],
   flows: [],
   loads: [],
   connections: [],

@@ -1,5 +1,5 @@
 /**
- * What only the `docker` client or the shell knows about a command: that it failed, that it still waits, or what it left out of a stack file.
+ * What only the `docker` client or the shell knows about a command: that it failed or did nothing, that it still waits, or what it left out of a stack file.
  * A report is a recorded input, so a replay has it too. It emits no event and draws no random number, and only the diagnosis
  * and the picture read it, except that stand-ins call the services in `dependsOn`.
  */
@@ -21,6 +21,8 @@ export interface CommandError {
   variables?: readonly string[];
   /** It can work through several objects, and the daemon has accepted a change to one. */
   isPartial?: true;
+  /** The command has succeeded without doing anything. `message` is what it printed about that, and may be empty. */
+  hadNoEffect?: true;
   misfit?: Misfit;
   /** The exit status of a whole line. */
   exit?: number;
@@ -118,7 +120,7 @@ export interface Reported {
 
 /** The reports that may still matter. */
 export interface CommandsView {
-  /** The latest command, if it failed. */
+  /** The latest command, if it failed or had no effect. */
   failed: (Reported & CommandError & { command: string }) | null;
   waiting: readonly (Reported & { key: number; command: string; wait: CommandWait })[];
   /** Only services with omissions. */

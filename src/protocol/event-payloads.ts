@@ -69,7 +69,8 @@ export interface RaftPayloads {
     reasonCode: VoteRefusal | null;
   };
   'raft.leader': { term: number; votes: readonly string[]; members: number };
-  'raft.stepped-down': { term: number; was: RaftRole | 'pre-candidate' };
+  /** `lostMajority`: a leader has not heard from a majority for an election timeout. Only then can there be a `fault`. */
+  'raft.stepped-down': Hindered & { term: number; was: RaftRole | 'pre-candidate'; lostMajority?: true };
   'raft.term': { term: number };
   /** Only after `raft-commit-rule off`. `term` is the entry's, and `leader` had committed it. */
   'raft.experiment.committed': { index: number; term: number };

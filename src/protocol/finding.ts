@@ -9,7 +9,7 @@ import type { EventId, Micros } from './events.ts';
 import type { BlockedBy } from './firewall.ts';
 import type { DropDetail } from './hop-rules.ts';
 import type { CallFailure } from './network-call.ts';
-import type { DropReason } from './network-view.ts';
+import type { AddressOwners, DropReason } from './network-view.ts';
 import type { Outage, RaftBlock } from './reachability.ts';
 import type { AllocationFailure, SchedulerFilter, TaskRequirement } from './reasons.ts';
 import type { NodeView } from './snapshot.ts';
@@ -129,6 +129,11 @@ export type Refusal =
   | 'no-node'
   | 'ambiguous-node'
   | 'no-stack'
+  | 'empty-stack'
+  | 'has-role'
+  | 'nothing-to-prune'
+  | 'has-state'
+  | 'no-project'
   | 'no-secret'
   | 'no-config'
   | 'no-container'
@@ -172,6 +177,12 @@ export type Refusal =
   | 'yaml-syntax'
   | 'wrong-type'
   | 'undeclared';
+
+/** A container's full name, and its node. */
+export interface ContainerAt {
+  readonly container: string;
+  readonly machine: string;
+}
 
 /** Why a request ended where it did. `service` is the one that has the dialled name. */
 export type RequestEnd =
@@ -262,7 +273,7 @@ export interface FindingFigures {
   'manager-stopped': { error: string };
 
   /** `remotes` are the addresses that the command named. `isManager`: it has a manager's certificate, and otherwise none. `isAlone`: no other host is a manager. */
-  'join-pending': { remotes: string[]; isManager: boolean; isAlone?: true };
+  'join-pending': { remotes: string[]; isManager: boolean; isAlone?: true; owners?: (AddressOwners | null)[] };
   /** The node is not Down yet. `tasks` is how many the managers count as running on it. */
   'node-silent': NodeFigures & { state: NodeView['state']; tasks: number; hasLeader: boolean; isUnreachable?: true };
   /**
@@ -379,6 +390,8 @@ export interface FindingFigures {
     reason: DropReason | CallFailure;
     detail: DropDetail | null;
     refusal?: ContainerRefusal;
+    /** Those of `target`, if that is an address. */
+    owners?: AddressOwners;
     /** The name is that of a running service on a network of the caller, and is not found all the same. */
     isUnlearned?: true;
     /** A service of the dialled name has been removed, and none has taken its place. */
@@ -428,6 +441,8 @@ export interface FindingFigures {
   /** `unavailable` are the nodes that only their state or availability rules out. */
   unschedulable: {
     task: string;
+    /** The node of a global task. */
+    node?: string;
     taskId: string;
     count: number;
     error: string;
@@ -457,6 +472,8 @@ export interface FindingFigures {
   };
   unallocated: {
     task: string;
+    /** The node of the task, if it has one. */
+    node?: string;
     taskId: string;
     count: number;
     reason: AllocationFailure | null;
@@ -520,6 +537,8 @@ export interface FindingFigures {
   /** `policy` is null on a watched swarm. `exit` is null if the task was lost with its node. */
   'not-restarted': {
     task: string;
+    /** The node of the task, if it had one. */
+    node?: string;
     count: number;
     policy: { condition: 'none' | 'on-failure' | 'any'; maxAttempts: number } | null;
     exit: ExitFigures | null;
@@ -596,6 +615,10 @@ export interface FindingFigures {
     hasAutolock?: true;
     /** Its host is in another swarm than the one that is shown. */
     isElsewhere?: true;
+    /** The command succeeded without doing anything. This is what it printed about that, and may be empty. */
+    noEffect?: string;
+    /** The name that it took for a stack's is that of a service. */
+    isService?: true;
     /** The daemon accepted one of its changes. */
     isPartial?: true;
     /** `message` is the first line of the error. */
@@ -608,8 +631,12 @@ export interface FindingFigures {
     address: string;
     result: CallFailure | number;
     server: { name: string; container: string; node: string; log: string } | null;
-    call: { from: string; address: string } | null;
+    call: { from: string; address: string; caller?: ContainerAt } | null;
     end: RequestEnd;
+    /** Those of the address at which it ended, which is that of `call` if there is one. Absent: a name was dialled. */
+    owners?: AddressOwners;
+    /** The error is the answer of `backend`, which these proxies passed on. */
+    relay?: { proxies: ContainerAt[]; backend: ContainerAt };
   };
   /** The subject is the first of `services`. */
   'stack-differs': Pick<Difference, 'is' | 'names'> & { stack: string; services: string[] };

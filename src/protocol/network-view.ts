@@ -4,7 +4,7 @@
  * because they change with every request.
  */
 
-import type { ConnectionView, ContainerRefusal, RequestTraceView } from './connection-view.ts';
+import type { ConnectionView, ContainerRefusal, HopEnd, RequestTraceView } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
 import type { DropDetail, HopRule } from './hop-rules.ts';
 import type { CallFailure, CallTarget } from './network-call.ts';
@@ -189,6 +189,8 @@ export interface FailedRequest {
   readonly server: { readonly machine: string; readonly name: string; readonly log: readonly string[] } | null;
   /** The innermost request that failed while the server handled this one. */
   readonly call: FailedRequest | null;
+  /** If `server` is a proxy that passed on an answer: each container on the way, from it to the one that answered. */
+  readonly relay?: readonly HopEnd[];
 }
 
 /** Counts of one load generator since it began, and of its last whole second. */
@@ -307,6 +309,30 @@ export interface EndpointView {
   readonly binding: 'none' | 'enabled' | 'disabled';
 }
 
+/** A task's `name` has no ids, as in `web.1`. A `vip` has the name of its service, and a `balancer` that of its node. */
+export type AddressOwner =
+  | { readonly is: 'task'; readonly name: string; readonly node: string }
+  | { readonly is: 'container' | 'vip' | 'node' | 'balancer'; readonly name: string };
+
+/** What has an address now, and what last gave it up. */
+export interface AddressOwners {
+  readonly now: AddressOwner | null;
+  readonly before: AddressOwner | null;
+}
+
+/** An address that a container has given up, or the VIP of that container's service. */
+export interface FormerAddress {
+  /** It is made by `addressKey`. */
+  readonly key: string;
+  readonly owner: AddressOwner;
+  /** The id of the owner's service. */
+  readonly service: string | null;
+}
+
+/** An address on a bridge means something only on its `machine`. One on an overlay network has none. */
+export const addressKey = (address: string, machine: string | null): string =>
+  machine === null ? address : `${machine}/${address}`;
+
 /** An IPVS service on one machine. */
 export interface BalancerView {
   /** `MACHINE/MARK` */
@@ -349,6 +375,8 @@ export interface NetworkView {
   readonly gossip: readonly GossipView[];
   readonly overlays: readonly OverlayView[];
   readonly endpoints: readonly EndpointView[];
+  /** The last owners of the addresses that were given up most recently. */
+  readonly formerAddresses: readonly FormerAddress[];
   readonly balancers: readonly BalancerView[];
   readonly pointers: readonly PointerView[];
   /** Watched flows in flight, then those that ended last. */

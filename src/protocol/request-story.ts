@@ -1,5 +1,5 @@
 /** A request that is followed: the exchanges that it led to, and the steps in which they are told. */
-import type { RequestHop } from './connection-view.ts';
+import type { HopEnd, RequestHop } from './connection-view.ts';
 import type { Micros, ObjectRef } from './events.ts';
 import type { CallFailure, TlsHello } from './network-call.ts';
 import type { Encapsulation, FlowView, Hop, PacketHeader } from './network-view.ts';
@@ -35,13 +35,17 @@ export interface TypedRequest {
   /** The HTTP status, else 0. */
   readonly status: number;
   readonly handshake?: Handshake;
-  /** This request and the like ones just before it. `answers` counts by the container's name. */
+  /** If a proxy passed on the answer: each container on the way, from that proxy to the one that answered. */
+  readonly relay?: readonly HopEnd[];
+  /** This request and the like ones just before it. `answers` counts by the container that answered, even behind a proxy. */
   readonly run: {
     readonly since: Micros;
     readonly count: number;
     readonly failed: number;
     readonly lastFailed?: RequestRef;
-    readonly answers: readonly (readonly [name: string, count: number])[];
+    readonly answers: readonly (readonly [name: string, count: number, machine: string])[];
+    /** So many of the answers came through these proxies. Absent: none. */
+    readonly relayed?: { readonly count: number; readonly proxies: readonly HopEnd[] };
   };
 }
 
@@ -90,6 +94,8 @@ export interface Exchange {
     readonly network: string | null;
   } | null;
   readonly handshake?: Handshake;
+  /** It has the meaning of `TypedRequest.relay`. */
+  readonly relay?: readonly HopEnd[];
   readonly began: Instant;
   /** When the server's program got the question. */
   readonly delivered: Instant | null;

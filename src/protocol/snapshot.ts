@@ -609,13 +609,15 @@ export interface StaleView {
 }
 
 /** Lists of the network whose rows are sent one by one, by their row's own id (`networkKeys`). */
-export type NetworkTable = 'gossip' | 'overlays' | 'endpoints' | 'balancers' | 'pointers' | 'connections';
+export type NetworkTable =
+  'gossip' | 'overlays' | 'endpoints' | 'formerAddresses' | 'balancers' | 'pointers' | 'connections';
 
 /** The key of a row in each of these lists. */
 export const networkKeys: { [Table in NetworkTable]: (row: NetworkView[Table][number]) => string } = {
   gossip: ({ machine }) => machine,
   overlays: ({ key }) => key,
   endpoints: ({ container }) => container,
+  formerAddresses: ({ key }) => key,
   balancers: ({ key }) => key,
   pointers: ({ balancer }) => balancer,
   connections: ({ key }) => key,

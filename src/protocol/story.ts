@@ -75,6 +75,9 @@ export interface Placement {
   node: string;
 }
 
+/** The node of each of a phase's `tasks`, or an empty string. It is given if one of them has no number. */
+export type TaskHosts = string[];
+
 /** How a new task of an update ended, if Docker's error does not tell. */
 export type QuietEnd = 'killed' | 'unhealthy' | 'finished' | 'disk-full' | 'evicted' | 'drained' | 'down';
 
@@ -104,6 +107,16 @@ export interface ReturnedNode {
   tasks: number;
 }
 
+/** A fault that has kept managers from hearing each other. */
+export type Hindrance =
+  { is: 'slow-disk' | 'firewall'; node: string } | { is: 'bad-link' | 'cut-link'; from: string; to: string };
+
+/** Why `leader` gave up its office. `rival` had started an election in the higher term. */
+export type StepDown = { leader: string; hindrance?: Hindrance } & (
+  | { is: 'no-majority' | 'demoted' | 'disk-full' }
+  | { is: 'higher-term'; rival: string }
+);
+
 /** The situation that the caption describes. A step has one phase or a few. Durations are virtual seconds. */
 export type StoryPhase =
   /** `outage` is the worst node's, and all nodes' if `isAlike`. `leader` is the one that reaches a majority now, if any. */
@@ -121,7 +134,12 @@ export type StoryPhase =
       awaited?: string[];
     }
   /** `by` is a manager that returned with a higher term, or that the user has timed out (`isForced`). */
-  | { is: 'stepped-down'; leader: string; by: { node: string; term: number; isForced?: true } | null }
+  | {
+      is: 'stepped-down';
+      leader: string;
+      by: { node: string; term: number; isForced?: true } | null;
+      reason?: StepDown;
+    }
   /** Its manager could not write to a full disk. Its daemon and its containers still run. */
   | { is: 'leader-stopped'; leader: string }
   /** `missLeader`: the managers still believe in a leader that is gone. */
@@ -159,11 +177,13 @@ export type StoryPhase =
   /**
    * `isDelayed`: the new tasks wait for the restart delay. `awaitsStop`: after a drain or in an update, they wait only for the old ones to stop.
    * `rejoined`: a host that gets a task, and whose old entry had one of those that are replaced.
+   * `placed`, also of `scheduled`: `placements` together with the story's tasks that run already, if any do.
    * `isPartial`, also of `scheduled`: no node suits another of the story's tasks.
    */
   | {
       is: 'rescheduling';
       placements: Placement[];
+      placed?: Placement[];
       isDelayed: boolean;
       awaitsStop?: true;
       rejoined?: string;
@@ -173,7 +193,8 @@ export type StoryPhase =
   | { is: 'draining'; node: string; tasks: string[]; delayed?: string[] }
   | { is: 'quorum-lost'; nodes: string[]; quorum: QuorumFigures }
   | { is: 'stepping-down'; leader: string }
-  | { is: 'no-leader'; quorum: QuorumFigures; locked?: string[] }
+  /** `steppedDown` has given up its office for the lack of a majority. */
+  | { is: 'no-leader'; quorum: QuorumFigures; locked?: string[]; steppedDown?: string }
   | { is: 'changes-refused' }
   | { is: 'still-serving'; containers: number }
   /** `isManager`: each is a manager that still has its Raft log. */
@@ -187,18 +208,18 @@ export type StoryPhase =
     }
   | { is: 'rejoined'; node: ReturnedNode }
   /** `isHeld`: the leader does not let one of the tasks start yet. With `isDelayed`, that is for the restart delay. */
-  | { is: 'recovering'; tasks: string[]; isHeld?: true; isDelayed?: true }
+  | { is: 'recovering'; tasks: string[]; hosts?: TaskHosts; isHeld?: true; isDelayed?: true }
   | { is: 'task-failed'; task: string; node: string; exitCode: number | null }
   | { is: 'restart-delay'; placement: Placement; isDelayed: boolean }
   /** The containers of these new tasks run, and none has passed its health check yet. With `hasPassed` all have, and the leader has yet to learn of it. */
-  | { is: 'checking'; tasks: string[]; hasPassed?: true }
+  | { is: 'checking'; tasks: string[]; hosts?: TaskHosts; hasPassed?: true }
   /** New tasks have only just started, and may still exit. */
-  | { is: 'verifying'; tasks: string[] }
+  | { is: 'verifying'; tasks: string[]; hosts?: TaskHosts }
   | { is: 'job'; service: string; completed: number; running: number; total: number }
   | { is: 'storing' | 'stored'; services: ServiceChange[] }
   /** `staysNew`: the allocator has not got to one of the tasks, or has nothing to give it. */
-  | { is: 'created'; tasks: string[]; staysNew?: true }
-  | { is: 'scheduled'; placements: Placement[]; isPartial?: true }
+  | { is: 'created'; tasks: string[]; hosts?: TaskHosts; staysNew?: true }
+  | { is: 'scheduled'; placements: Placement[]; placed?: Placement[]; isPartial?: true }
   /** `tasks` have yet to stop, of `total` that are removed. */
   | { is: 'stopping'; tasks: string[]; total: number }
   | { is: 'update-started'; service: string; image: string; changes: SpecChanges }
@@ -207,6 +228,7 @@ export type StoryPhase =
       is: 'updating';
       service: string;
       tasks: string[];
+      hosts?: TaskHosts;
       done: number;
       total: number;
       changes: SpecChanges;
@@ -231,6 +253,8 @@ export interface Election {
   seconds: number;
   /** `seconds` count from the moment when the old leader stepped down. */
   followsStepDown?: true;
+  /** Why the old leader gave up, unless it failed. */
+  stepDown?: StepDown;
 }
 
 /** How a story ended. Durations are virtual seconds since the failure or command that they follow from. */

@@ -17,6 +17,9 @@ const FOR_LEADER = /^\/(services|nodes|tasks|secrets|configs)\b|^\/swarm(\/updat
 const SERVICE_LOGS = /^\/services\/([^/]+)\/logs$/;
 /** These commands work through several objects. */
 const OF_SEVERAL = / (rm|scale|promote|demote|deploy|start|stop|restart|kill)$/;
+/** The daemon has this answer if the container is in that state already. Other commands may well expect it. */
+const NOT_MODIFIED = 304;
+const STARTS_OR_STOPS = /^docker (container )?(start|stop)$/;
 const MESSAGE_LENGTH = 500;
 /** A command's error is at the end of what it writes, and among the last answers that it gets. */
 const KEPT_OUTPUT = 4000;
@@ -34,6 +37,7 @@ export class CommandReports {
   #misfit: Misfit | null = null;
   #hasChanged = false;
   #hasForgiven = false;
+  #ifUnchanged: string | null = null;
 
   constructor(api: ApiClient, command: string) {
     this.#api = api;
@@ -84,6 +88,11 @@ export class CommandReports {
     this.#hasForgiven = true;
   }
 
+  /** Takes the line that tells the outcome if the command ends without having changed anything. */
+  ifUnchanged(line: string): void {
+    this.#ifUnchanged ??= line;
+  }
+
   /** The coming failure is due to these variables in `.env`. */
   lacks(variables: readonly string[]): void {
     this.#variables = variables;
@@ -104,8 +113,13 @@ export class CommandReports {
     this.#reporter?.ended(
       this.#command,
       words.join(' '),
-      hasFailed || this.#hasForgiven ? this.#error(misfitOf) : null,
+      hasFailed || this.#hasForgiven ? this.#error(misfitOf) : this.#lackOfEffect(),
     );
+  }
+
+  #lackOfEffect(): CommandError | null {
+    const message = this.#hasChanged ? null : this.#ifUnchanged;
+    return message === null ? null : { message: message.slice(0, MESSAGE_LENGTH), hadNoEffect: true };
   }
 
   #error(misfitOf: (message: string) => Misfit | null): CommandError | null {
@@ -121,10 +135,12 @@ export class CommandReports {
   }
 
   /** The command itself handles a rejection. */
-  #observe({ method }: ApiRequest, answer: Promise<ApiResponse>, endWait: () => void = () => {}): void {
+  #observe({ method, path }: ApiRequest, answer: Promise<ApiResponse>, endWait: () => void = () => {}): void {
     answer.then(({ status, body }) => {
       endWait();
-      this.#hasChanged ||= status < 300 && (method === 'POST' || method === 'DELETE');
+      const isWrite = status < 300 && (method === 'POST' || method === 'DELETE');
+      this.#hasChanged ||= isWrite && (!path.endsWith('/prune') || hasPruned(body));
+      if (status === NOT_MODIFIED && STARTS_OR_STOPS.test(this.#command)) this.ifUnchanged('');
       const message = status >= 400 && (body as { message?: string } | null)?.message;
       if (message) this.#daemonErrors = [...this.#daemonErrors, message].slice(-KEPT_ERRORS);
     }, endWait);
@@ -144,3 +160,7 @@ export class CommandReports {
       );
   }
 }
+
+/** The answer to a prune has a list of what was deleted, under a key that depends on the kind. */
+const hasPruned = (body: unknown): boolean =>
+  Object.values(body ?? {}).some((value) => Array.isArray(value) && value.length > 0);

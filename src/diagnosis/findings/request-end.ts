@@ -1,14 +1,13 @@
 /** Says why a request ended where the engine saw it end. */
+
 import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
 import type { RequestEnd } from '../../protocol/finding.ts';
 import type { EndpointView, FailedRequest } from '../../protocol/network-view.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
+import { withoutIds } from '../../protocol/task-slot.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { tellingLine } from '../facts/situation/slot-failures.ts';
 import { isNamed } from './failure-causes.ts';
-
-/** A task's container is named after the task and its ID. */
-export const shortName = (container: string): string => container.replace(/(\.[a-z\d]{25})+$/, '');
 
 export function endOf(request: FailedRequest, situation: Situation): RequestEnd {
   const { result, server, target, caller, refusal, drop } = request;
@@ -16,7 +15,7 @@ export function endOf(request: FailedRequest, situation: Situation): RequestEnd 
     return {
       is: 'answered',
       status: result,
-      server: shortName(server?.name ?? target.host),
+      server: withoutIds(server?.name ?? target.host),
       log: tellingLine(server?.log ?? []),
     };
   const isLoopback = caller !== null && !caller.networks.includes('host') && /^(localhost$|127\.)/.test(target.host);

@@ -2,7 +2,7 @@
 import type { Micros } from '../../protocol/events.ts';
 import { type Reachability, votesInFlight } from '../../protocol/reachability.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
-import type { Election } from '../../protocol/story.ts';
+import type { Election, StepDown } from '../../protocol/story.ts';
 import { type EventRef, isAfter, SECOND, toSeconds } from '../facts/history/event-ref.ts';
 import { type Campaign, type Leadership, MOST_CAMPAIGNS } from '../facts/history/raft-history.ts';
 import { decidingStranger, knows } from '../facts/situation/known-members.ts';
@@ -84,9 +84,9 @@ export function waiting(since: EventRef, from: Micros, situation: Situation): Mo
 }
 
 /** `rival` is the campaign whose term has unseated the leader. */
-export function steppedDown(leader: string, rival: Campaign | undefined): Moving['phase'] {
+export function steppedDown(leader: string, rival: Campaign | undefined, reason?: StepDown | null): Moving['phase'] {
   const by = rival && { node: rival.candidate, term: rival.term, ...(rival.isForced && { isForced: true as const }) };
-  return { is: 'stepped-down', leader, by: by ?? null };
+  return { is: 'stepped-down', leader, by: by ?? null, ...(reason && { reason }) };
 }
 
 /** Tells the first seconds of a new leader. */

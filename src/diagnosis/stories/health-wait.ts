@@ -2,9 +2,8 @@
 
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
-import { nameOf } from '../../protocol/task-slot.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { sorted } from './slot-progress.ts';
+import { namesOf, sorted } from './slot-progress.ts';
 import { type Moving, scheduling } from './telling.ts';
 
 /** Returns null unless that is all that these tasks wait for. */
@@ -13,11 +12,11 @@ export function healthWait(starting: TaskView[], step: StoryStep, key: number, s
   if (!first || !starting.every((task) => situation.awaitsCheck(task) || situation.hasPassedCheck(task))) return null;
   const waiting = starting.filter(situation.awaitsCheck);
   const hasPassed = waiting.length === 0;
-  const tasks = sorted(hasPassed ? starting : waiting).map(nameOf);
+  const tasks = namesOf(sorted(hasPassed ? starting : waiting));
   return {
     step,
     cause: first.lastEvent,
-    phase: { is: 'checking', tasks, ...(hasPassed && { hasPassed }) },
+    phase: { is: 'checking', ...tasks, ...(hasPassed && { hasPassed }) },
     pacing: scheduling(`checking ${key}`, 3500, 3.5, true),
   };
 }

@@ -1,6 +1,8 @@
 /** Follows slots from an empty state to a running task. The history gives the milestones, and the snapshot the present state. */
+
 import type { TaskView } from '../../protocol/snapshot.ts';
-import type { Placement, TaskProblem } from '../../protocol/story.ts';
+import type { Placement, TaskHosts, TaskProblem } from '../../protocol/story.ts';
+import { nameOf } from '../../protocol/task-slot.ts';
 import { type EventRef, isAfter, latest } from '../facts/history/event-ref.ts';
 import type { TaskRecord } from '../facts/history/task-record.ts';
 import type { Situation } from '../facts/situation/situation.ts';
@@ -172,7 +174,18 @@ export function problemOf(entry: Entry | undefined): TaskProblem | null {
   }
 }
 
-export const placedOf = ({ starting, obstacle }: SlotProgress): { placements: Placement[]; isPartial?: true } => ({
+export const placedOf = ({
+  starting,
+  started,
+  obstacle,
+}: SlotProgress): { placements: Placement[]; placed?: Placement[]; isPartial?: true } => ({
   placements: placementsOf(starting),
+  ...(started.length > 0 && { placed: placementsOf([...starting, ...started]) }),
   ...(obstacle?.code === 'unschedulable' && { isPartial: true }),
+});
+
+/** Lists tasks as a phase does. */
+export const namesOf = (tasks: readonly TaskView[]): { tasks: string[]; hosts?: TaskHosts } => ({
+  tasks: tasks.map(nameOf),
+  ...(tasks.some(({ slot }) => slot === 0) && { hosts: tasks.map(({ machine }) => machine ?? '') }),
 });

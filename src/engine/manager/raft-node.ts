@@ -739,7 +739,11 @@ export class RaftNode {
         members: this.raft.state.configuration.members.size,
       });
     } else if (was !== 'follower') {
-      this.kernel.begin('raft.stepped-down', this.machine, objects, { term, was });
+      const isMember = this.raft.state.configuration.members.has(this.raft.config.id);
+      const reason = was === 'leader' &&
+        !newTerm &&
+        isMember && { lostMajority: true as const, fault: this.faultBehindMinority() };
+      this.kernel.begin('raft.stepped-down', this.machine, objects, { term, was, ...reason });
     } else if (newTerm) {
       this.kernel.emit('raft.term', this.machine, objects, { term });
     }
@@ -754,11 +758,17 @@ export class RaftNode {
 
   /** Returns the fault that parted it from its leader or, if it led itself, the one that took its majority. Only for the trace. */
   private faultBehindElection(): EventId | undefined {
-    const faultTo = (host: string | null): EventId | undefined =>
-      faultBetween(this.hardware, host ?? '', this.machine, 'raft', this.kernel.now - this.silence() * 1e6);
-    if (this.state.lastLeader !== this.machine) return faultTo(this.state.lastLeader);
+    const { lastLeader } = this.state;
+    return lastLeader === this.machine ? this.faultBehindMinority() : this.faultTo(lastLeader);
+  }
+
+  private faultTo(host: string | null): EventId | undefined {
+    return faultBetween(this.hardware, host ?? '', this.machine, 'raft', this.kernel.now - this.silence() * 1e6);
+  }
+
+  private faultBehindMinority(): EventId | undefined {
     const hosts = [...this.raft.state.configuration.members.keys()].map((id) => this.machineOf(id));
-    const faults = hosts.flatMap((host) => faultTo(host) ?? []).sort((a, b) => a - b);
+    const faults = hosts.flatMap((host) => this.faultTo(host) ?? []).sort((a, b) => a - b);
     return faults[hosts.length - majorityOf(hosts.length)];
   }
 }

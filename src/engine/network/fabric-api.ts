@@ -34,6 +34,8 @@ export interface FlowRequest {
   readonly traced: boolean;
   /** The user has sent it, and not a server on their behalf. */
   readonly isOwn?: boolean;
+  /** The client's flow whose request a proxy passes on with this one. */
+  readonly relays?: number | undefined;
   /** Records the hops of an untraced flow, without emitting events or changing its timing. */
   readonly sampled?: boolean;
   readonly reply: ReplyTo | null;

@@ -61,6 +61,8 @@ export interface NodeNetworkHost {
   container(ref: string): Container | undefined;
   /** Returns a task assigned to this node. */
   task(id: string): Task | null;
+  /** Reports that a container has given up these interfaces. */
+  released(sandbox: Sandbox, interfaces: readonly Interface[]): void;
   /** Reports that an overlay was created on this host, or removed with its last user. */
   networkEvent(action: 'create' | 'destroy', network: HostOverlay): void;
 }
@@ -196,6 +198,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   halt(): void {
     this.db.halt();
     this.forget();
+    for (const sandbox of this.state.sandboxes.values()) this.host.released(sandbox, sandbox.interfaces);
     this.state.sandboxes.clear();
   }
 
@@ -506,6 +509,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     const gone = sandbox.interfaces.filter(
       (one) => one.kind !== 'gateway' && !networks.some((wanted) => has(one, wanted)),
     );
+    this.host.released(sandbox, gone);
     const wasOut = sandbox.interfaces.some(({ kind }) => kind !== 'overlay');
     sandbox.interfaces = sandbox.interfaces.filter((one) => !gone.includes(one));
     for (const { kind, network, endpoint } of gone) {
@@ -530,6 +534,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       return;
     }
     this.state.sandboxes.delete(container.id);
+    this.host.released(sandbox, sandbox.interfaces);
     this.leaveToGuests(sandbox);
     this.revisions.sandboxes++;
     const overlays = sandbox.interfaces.filter(({ kind }) => kind === 'overlay');

@@ -83,6 +83,7 @@ function socketsOf(
         timeout: options.timeout ?? DEFAULT_TIMEOUT,
         hold: options.hold ?? false,
         firstAddressOnly: options.firstAddressOnly ?? false,
+        relays: options.relays,
         traced: fabric.tracing || isTyped(holder, token),
         isOwn: isOwn(holder, token),
         reply: { kind: KIND, machine, token, container },

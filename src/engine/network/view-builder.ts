@@ -39,6 +39,7 @@ export class NetworkViewBuilder {
     endpoints: [],
     balancers: [],
     pointers: [],
+    formerAddresses: [],
     flows: [],
     loads: [],
     connections: [],
@@ -56,6 +57,10 @@ export class NetworkViewBuilder {
     if (changed.has('gossip')) next.gossip = joined(all.map(({ gossip }) => gossip));
     if (changed.has('overlays')) next.overlays = joined(all.map(({ overlays }) => overlays));
     if (changed.has('endpoints')) next.endpoints = joined(all.map(({ endpoints }) => endpoints));
+    // A container can come and go between two snapshots, so the endpoints do not tell whether this list has changed.
+    const former = [...fabric.state.formerAddresses.values()];
+    const isReleased = former.at(-1) !== next.formerAddresses.at(-1);
+    if (isReleased) next.formerAddresses = former;
     if (changed.has('balancers')) next.balancers = joined(all.map(({ balancers }) => balancers));
     if (changed.has('pointers')) next.pointers = joined(all.map(({ pointers }) => pointers));
     const isMoved = this.flowsAt !== fabric.moves;
@@ -77,7 +82,15 @@ export class NetworkViewBuilder {
     if (this.tracesAt !== traces.revision) next.traces = traces.views();
     this.connectionsAt = connections.revision;
     this.tracesAt = traces.revision;
-    if (changed.size > 0 || isMoved || isCounted || isLogged || hasEnded || next.sample !== this.view.sample)
+    if (
+      changed.size > 0 ||
+      isMoved ||
+      isCounted ||
+      isLogged ||
+      hasEnded ||
+      isReleased ||
+      next.sample !== this.view.sample
+    )
       this.view = next;
     return this.view;
   }

@@ -138,6 +138,8 @@ export interface ConnectOptions {
   readonly hold?: boolean;
   /** Disables the fallback to a name's next address. */
   readonly firstAddressOnly?: boolean;
+  /** A proxy names the connection whose request it passes on. Only the captions depend on it. */
+  readonly relays?: number;
 }
 
 /** The sockets that a program has: part of its context. */

@@ -50,6 +50,7 @@ export function forward<Waiting extends Exchange>(
   const upstream = sockets.connect(`${TOKEN}${connection}`, { host, port, protocol: 'tcp' }, request, {
     timeout,
     hold,
+    relays: connection,
   });
   if (hold) state.tunnels[connection] = { upstream, tls: request.tls };
 }

@@ -94,9 +94,7 @@ describe('a node that is marked Down', () => {
     expect(captionAfter(1)).toBe(DOWN);
     putTask('b', 2, 'n2', 'running', 'shutdown');
     putTask('c', 2, 'n3', 'ready', 'ready');
-    expect(captionAfter(1)).toBe(
-      'The scheduler places each replacement task on a node. New tasks wait for the restart delay.',
-    );
+    expect(captionAfter(1)).toBe('The scheduler places web.2 on n3. New tasks wait for the restart delay.');
     putTask('c', 2, 'n3', 'running');
     expect(captionAfter(1)).toBe('The swarm carries on without n2. The old tasks may still run there.');
     expect(swarm.snapshot().story?.steps).toEqual(['down', 'rescheduled']);

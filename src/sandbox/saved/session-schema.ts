@@ -256,6 +256,7 @@ const commandReport = v.variant('is', [
         message: v.string(),
         variables: v.optional(texts),
         isPartial: v.optional(v.literal(true)),
+        hadNoEffect: v.optional(v.literal(true)),
         misfit: v.optional(
           v.object({
             is: v.picklist(MISFITS),

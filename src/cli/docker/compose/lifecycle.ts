@@ -49,8 +49,10 @@ export async function down(context: CommandContext): Promise<number> {
     if (removesOrphans)
       await allOf(orphansOf(project, containers).map((one) => stopAndRemove(operation, one, options)));
     const isAnythingGone = await removeSharedResources(operation, rmi, options.volumes);
-    if (!isAnythingGone && containers.length === 0)
-      operation.warn(`Warning: No resource found to remove for project "${project.name}".`);
+    if (isAnythingGone || containers.length > 0) return;
+    const warning = `Warning: No resource found to remove for project "${project.name}".`;
+    operation.warn(warning);
+    context.reports.ifUnchanged(warning);
   });
   return 0;
 }

@@ -1,9 +1,9 @@
 /** `docker container prune`. Source: `cli: cli/command/container/prune.go`. */
 
-import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
+import { printReclaimed } from '../no-effect.ts';
 import { confirm } from '../prompt.ts';
 
 const filter = filterFlag({
@@ -33,6 +33,6 @@ async function prune(context: CommandContext): Promise<number> {
   });
   const ids = report.ContainersDeleted ?? [];
   if (ids.length > 0) out(`Deleted Containers:\n${ids.map((id) => `${id}\n`).join('')}\n`);
-  out(`Total reclaimed space: ${formatDecimalSize(ids.length > 0 ? report.SpaceReclaimed : 0)}\n`);
+  printReclaimed(context, ids.length > 0 ? report.SpaceReclaimed : 0);
   return 0;
 }

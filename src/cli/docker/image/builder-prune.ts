@@ -1,10 +1,10 @@
 /** `docker builder prune`. Source: `cli: cli/command/builder/prune.go`. Nothing of builds is kept here. */
 
-import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, noArgs } from '../command.ts';
+import { printReclaimed } from '../no-effect.ts';
 import { confirm } from '../prompt.ts';
 
 const all = boolFlag({ name: 'all', shorthand: 'a', description: 'Also what is still of use' });
@@ -20,13 +20,13 @@ export const builderPrune: Command = {
   args: noArgs,
   flags: [all, filter, force, ...ignored],
   run: async (context) => {
-    const { api, flags, out } = context;
+    const { api, flags } = context;
     const kind = flags.get(all) ? 'all build cache' : 'all dangling build cache';
     const question = `WARNING! This will remove ${kind}.\nAre you sure you want to continue?`;
     if (!flags.get(force) && !(await confirm(context, question))) return 0;
     const query = { all: flags.get(all) ? '1' : undefined, filters: filtersQuery(flags.get(filter)) };
     const report = await api.post<{ SpaceReclaimed: number }>('/build/prune', { query });
-    out(`Total reclaimed space: ${formatDecimalSize(report.SpaceReclaimed)}\n`);
+    printReclaimed(context, report.SpaceReclaimed);
     return 0;
   },
 };

@@ -1,9 +1,9 @@
 /** `docker image prune`. Source: `cli: cli/command/image/prune.go`. */
 
-import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { boolFlag, type Filters, filterFlag } from '../../flags/flag-types.ts';
 import { type DockerClient, filtersQuery } from '../client.ts';
 import { type Command, noArgs } from '../command.ts';
+import { printReclaimed } from '../no-effect.ts';
 import { confirm } from '../prompt.ts';
 
 const all = boolFlag({ name: 'all', shorthand: 'a', description: 'Also those that have a name' });
@@ -28,7 +28,8 @@ export const imagePrune: Command = {
     const { api, flags, out } = context;
     if (!flags.get(force) && !(await confirm(context, question(flags.get(all))))) return 0;
     const { text, reclaimed } = await pruneImages(api, flags.get(all), flags.get(filter));
-    out(`${text}Total reclaimed space: ${formatDecimalSize(reclaimed)}\n`);
+    out(text);
+    printReclaimed(context, reclaimed);
     return 0;
   },
 };

@@ -1,7 +1,9 @@
 /** `docker stack rm`. Source: `cli: cli/command/stack/remove.go, swarm/remove.go`. */
+
 import { boolFlag } from '../../flags/flag-types.ts';
 import { describeError, Interrupted } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
+import { printEmptyStack } from '../no-effect.ts';
 import { removableServices, removeObjects } from './remove-objects.ts';
 import {
   completeStacks,
@@ -53,7 +55,7 @@ async function removeStack(context: CommandContext, stack: string): Promise<stri
   const secrets = (await stackSecretsOf(api, stack)).map(({ ID, Spec }) => ({ id: ID, name: Spec.Name ?? '' }));
   const configs = (await stackConfigsOf(api, stack)).map(({ ID, Spec }) => ({ id: ID, name: Spec.Name ?? '' }));
   if (services.length + networks.length + secrets.length + configs.length === 0) {
-    context.err(`Nothing found in stack: ${stack}\n`);
+    printEmptyStack(context, stack);
     return null;
   }
   let isDone = await removeObjects(context, 'service', services);

@@ -1,10 +1,12 @@
 /** `docker stack services`. Source: `cli: cli/command/stack/services.go, swarm/services.go`. */
+
 import type { Service } from '../../../docker/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
 import { renderListing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { listFormatFlag, quietFlag } from '../format-flag.ts';
+import { printEmptyStack } from '../no-effect.ts';
 import { serviceListing } from '../service/service-listing.ts';
 import { completeStacks, stackFilters, validateStackName } from './stack-objects.ts';
 
@@ -32,7 +34,7 @@ async function listServices(context: CommandContext): Promise<number> {
     status: flags.get(quiet) ? undefined : 'true',
   });
   if (services.length === 0) {
-    context.err(`Nothing found in stack: ${stack}\n`);
+    printEmptyStack(context, stack);
     return 0;
   }
   const rows = services.toSorted((a, b) => compareNaturally(a.Spec.Name ?? '', b.Spec.Name ?? ''));

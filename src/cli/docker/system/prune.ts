@@ -1,10 +1,10 @@
 /** `docker system prune`. Source: `cli: cli/command/system/prune.go`. */
 
-import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
 import { pruneImages } from '../image/prune.ts';
+import { printReclaimed } from '../no-effect.ts';
 import { confirm } from '../prompt.ts';
 
 const all = boolFlag({ name: 'all', shorthand: 'a', description: 'Also images that have a name' });
@@ -57,7 +57,7 @@ async function prune(context: CommandContext): Promise<number> {
   reclaimed += images.reclaimed;
   const query = { all: flags.get(all) ? '1' : undefined, filters: filtersQuery(conditions) };
   await api.post('/build/prune', { query });
-  out(`Total reclaimed space: ${formatDecimalSize(reclaimed)}\n`);
+  printReclaimed(context, reclaimed);
   return 0;
 }
 

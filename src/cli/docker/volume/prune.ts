@@ -1,9 +1,9 @@
 /** `docker volume prune`. Source: `cli: cli/command/volume/prune.go`. */
 
-import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
+import { printReclaimed } from '../no-effect.ts';
 import { confirm } from '../prompt.ts';
 
 const all = boolFlag({ name: 'all', shorthand: 'a', description: 'Remove volumes with a name, too' });
@@ -38,6 +38,6 @@ async function prune(context: CommandContext): Promise<number> {
   });
   const names = report.VolumesDeleted ?? [];
   if (names.length > 0) out(`Deleted Volumes:\n${names.map((name) => `${name}\n`).join('')}\n`);
-  out(`Total reclaimed space: ${formatDecimalSize(names.length > 0 ? report.SpaceReclaimed : 0)}\n`);
+  printReclaimed(context, names.length > 0 ? report.SpaceReclaimed : 0);
   return 0;
 }

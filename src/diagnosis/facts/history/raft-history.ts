@@ -1,5 +1,8 @@
 /** Remembers the recent elections and leaders. */
-import type { Micros, TraceEvent } from '../../../protocol/events.ts';
+
+import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';
+import type { Fault } from '../../../protocol/faults.ts';
+import type { Hindrance, StepDown } from '../../../protocol/story.ts';
 import { append, type EventRef, objectId, refOf } from './event-ref.ts';
 
 export interface Campaign extends EventRef {
@@ -10,6 +13,8 @@ export interface Campaign extends EventRef {
   /** The user has ended its timer. */
   isForced: boolean;
   lastVoteAt: Micros;
+  /** The input that kept it from hearing its leader. */
+  fault: EventId | undefined;
 }
 
 /** One manager's time as leader. It begins with the event of its victory. */
@@ -21,6 +26,8 @@ export interface Leadership extends EventRef {
   ended: EventRef | null;
   /** Set if it stepped down while it ran: the term that it then had. */
   steppedDownTo: number | null;
+  /** Why it ended, unless its host or daemon stopped. */
+  stepDown: StepDown | null;
   /** Set if its manager stopped because it could not write to its disk. */
   hasFailed: boolean;
   /** The `--force-new-cluster` that made it the only manager. */
@@ -29,6 +36,7 @@ export interface Leadership extends EventRef {
 
 export const MOST_CAMPAIGNS = 256;
 const MOST_LEADERSHIPS = 64;
+const MOST_HINDRANCES = 64;
 
 export class RaftHistory {
   readonly campaigns: Campaign[] = [];
@@ -51,20 +59,32 @@ export class RaftHistory {
   readonly admitted = new Map<string, EventRef & { raftId: string }>();
   /** The Raft ids that have left the group. A manager that replays its log reports their admission again. */
   readonly #former = new Set<string>();
+  readonly #hindrances: (EventRef & { hindrance: Hindrance })[] = [];
   #forced: (EventRef & { machine: string; nodeId: string | undefined }) | null = null;
 
   note(event: TraceEvent): void {
     const machine = event.machine ?? '';
     switch (event.kind) {
       case 'raft.election.started': {
-        const { term, isHandover = false, isForced = false } = event.data;
-        const campaign = { ...refOf(event), candidate: machine, term, isHandover, isForced, lastVoteAt: event.at };
+        const { term, isHandover = false, isForced = false, fault } = event.data;
+        const campaign = {
+          ...refOf(event),
+          candidate: machine,
+          term,
+          isHandover,
+          isForced,
+          fault,
+          lastVoteAt: event.at,
+        };
         return append(this.campaigns, campaign, MOST_CAMPAIGNS);
       }
-      case 'input.fault':
+      case 'input.fault': {
+        const hindrance = hindranceOf(event.data);
+        if (hindrance) append(this.#hindrances, { ...refOf(event), hindrance }, MOST_HINDRANCES);
         if (event.data.kind === 'raft-hold') this.held = refOf(event);
         if (event.data.kind === 'raft-release') this.released = refOf(event);
         return;
+      }
       case 'raft.vote.asked':
       case 'raft.vote': {
         const campaign = this.campaigns.findLast(({ candidate }) => candidate === event.data.candidate);
@@ -79,7 +99,7 @@ export class RaftHistory {
         this.#forced = null;
         return append(
           this.leaderships,
-          { ...won, ended: null, steppedDownTo: null, hasFailed: false, forced },
+          { ...won, ended: null, steppedDownTo: null, stepDown: null, hasFailed: false, forced },
           MOST_LEADERSHIPS,
         );
       }
@@ -155,5 +175,40 @@ export class RaftHistory {
     own.ended = refOf(event);
     own.steppedDownTo = term;
     own.hasFailed = event.kind === 'manager.failed';
+    own.stepDown = this.#stepDownOf(event, own.leader);
+  }
+
+  #stepDownOf(event: TraceEvent, leader: string): StepDown | null {
+    if (event.kind === 'manager.failed') return { is: 'disk-full', leader };
+    if (event.kind !== 'raft.stepped-down') return null;
+    const { lostMajority, fault, term } = event.data;
+    if (lostMajority) return { is: 'no-majority', leader, ...this.#hindered(fault) };
+    const rival = this.campaigns.find((one) => one.term === term && one.candidate !== leader);
+    if (!rival) return null;
+    // SwarmKit hands over only when the leader itself is to leave the Raft group.
+    if (rival.isHandover) return { is: 'demoted', leader };
+    return { is: 'higher-term', leader, rival: rival.candidate, ...this.#hindered(rival.fault) };
+  }
+
+  #hindered(fault: EventId | undefined): { hindrance: Hindrance } | undefined {
+    const known = this.#hindrances.find(({ id }) => id === fault);
+    return known && { hindrance: known.hindrance };
+  }
+}
+
+/** A failed node and a partition have stories of their own. */
+function hindranceOf(fault: Fault): Hindrance | null {
+  switch (fault.kind) {
+    case 'disk-slow':
+      return { is: 'slow-disk', node: fault.machine };
+    case 'port-close':
+      return { is: 'firewall', node: fault.machine };
+    case 'link-quality':
+    case 'link-clog':
+      return { is: 'bad-link', from: fault.from, to: fault.to };
+    case 'link-cut':
+      return { is: 'cut-link', from: fault.from, to: fault.to };
+    default:
+      return null;
   }
 }

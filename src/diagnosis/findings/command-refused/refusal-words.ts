@@ -45,8 +45,34 @@ function serviceCommandFor(command: string, service: string): string | null {
 }
 
 /** `node` is the host whose daemon the command was for. */
+function serviceAsStack(command: string, name: string): Explanation {
+  const verb = command.split(' ').at(-1) ?? '';
+  const instead = verb === 'services' ? 'docker service ls' : `docker service ${verb} ${name}`;
+  return explain(t`${name} is a service and not a stack, so use \`${instead}\`.`, null, 'docker stack ls');
+}
+
+function pruneText(command: string, node: string): string {
+  if (command.includes(' volume '))
+    return t`It removes only unused volumes on ${node}, and named ones only with \`--all\`.`;
+  if (command.includes(' image '))
+    return t`It removes only unused images on ${node}, and tagged ones only with \`--all\`.`;
+  return command.includes(' network ')
+    ? t`It removes only the networks that you have created and that nothing uses.`
+    : t`It looks only at ${node}, and found nothing to remove there.`;
+}
+
 export function explainRefusal(
-  { command, reason, names, user, similar, manager, isOnLaptop, hasAutolock }: FindingFigures['command-refused'],
+  {
+    command,
+    reason,
+    names,
+    user,
+    similar,
+    manager,
+    isOnLaptop,
+    hasAutolock,
+    isService,
+  }: FindingFigures['command-refused'],
   node: string,
 ): Explanation {
   const name = listOf(names);
@@ -258,7 +284,37 @@ export function explainRefusal(
         t`Several nodes are named ${name}, or have an ID that begins so.`,
         t`Use the whole ID that \`docker node ls\` shows.`,
       );
+    case 'empty-stack':
+      if (isService) return serviceAsStack(command, name);
+      return explain(
+        orSimilar(t`The swarm has no matching service in a stack named ${name}.`),
+        t`Check the name of the stack, and any filter.`,
+        'docker stack ls',
+      );
+    case 'has-role':
+      return explain(
+        user === 'manager' ? t`${name} is a manager already.` : t`${name} is a worker already.`,
+        null,
+        'docker node ls',
+      );
+    case 'nothing-to-prune':
+      return explain(pruneText(command, node), null, 'docker system df', node);
+    case 'has-state':
+      return explain(
+        command.endsWith('start') ? t`The container was already running.` : t`The container was not running.`,
+        null,
+        'docker ps -a',
+        node,
+      );
+    case 'no-project':
+      return explain(
+        t`${node} has no container of the Compose project ${name}.`,
+        t`Run it on the host and in the folder where the project was started. For a stack, use \`docker stack rm\`.`,
+        'docker compose ls',
+        node,
+      );
     case 'no-stack':
+      if (isService) return serviceAsStack(command, name);
       return explain(
         orSimilar(t`The swarm has no task of a stack named ${name}.`),
         t`Check the name of the stack, and that it wants any replicas. For a single service, run \`docker service ps ${name}\`.`,

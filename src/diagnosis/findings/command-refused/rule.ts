@@ -1,4 +1,4 @@
-/** The latest command does not fit its definition, or failed with a well-known error. */
+/** The latest command does not fit its definition, failed with a well-known error, or had no effect. */
 import type { Refusal } from '../../../protocol/finding.ts';
 import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
@@ -49,8 +49,9 @@ export const commandRefused: Rule<'command-refused'> = {
     const names = refusal.names.map(
       (name) => spelled(name) ?? hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
     );
-    const isService =
-      !isElsewhere && reason === 'no-container' && snapshot.services.some(({ name }) => name === names[0]);
+    const isService = !isElsewhere && snapshot.services.some(({ name }) => name === names[0]);
+    const isOfStack = reason === 'no-stack' || reason === 'empty-stack';
+    const isStack = snapshot.services.some(({ stack }) => stack === names[0]);
     const similar = !isElsewhere && similarName(reason, names[0] ?? '', machine, snapshot);
     const manager = reason === 'no-swarm' && anyManager(situation);
     return [
@@ -60,13 +61,15 @@ export const commandRefused: Rule<'command-refused'> = {
         since: { id: 0, at },
         figures: {
           command,
-          reason: isService ? 'service-as-container' : reason,
+          reason: isService && reason === 'no-container' ? 'service-as-container' : reason,
           names,
           user: userOf(reason, refusal.user, names[0] ?? '', situation),
           ...(snapshot.cluster?.settings.autoLock && { hasAutolock: true }),
           ...(isElsewhere && { isElsewhere }),
           ...(refusal.misfit && { misfit: { ...refusal.misfit, message: gistOf(failed.message) } }),
           ...(similar && { similar }),
+          ...(isService && isOfStack && !isStack && { isService }),
+          ...(failed.hadNoEffect && { noEffect: failed.message }),
           ...(failed.isPartial && { isPartial: true }),
           ...(manager && { manager }),
           ...(manager && isLaptop(machine) && { isOnLaptop: true }),

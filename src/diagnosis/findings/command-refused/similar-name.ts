@@ -27,6 +27,7 @@ function knownNames(reason: Refusal, host: MachineView, { services, nodes, netwo
     case 'no-node':
       return nodes.map(({ machine }) => machine);
     case 'no-stack':
+    case 'empty-stack':
       return [...new Set(services.flatMap(({ stack }) => stack || []))];
     case 'no-network':
     case 'unknown-network':

@@ -1,7 +1,9 @@
 import { t } from '@lingui/core/macro';
-import type { Refusal } from '../../../protocol/finding.ts';
+import { onlyReads } from '../../../protocol/command-report.ts';
+import type { FindingFigures, Refusal } from '../../../protocol/finding.ts';
 import { failedText } from '../../words/findings/refusal-words.ts';
 import type { Words } from '../../words/findings/words.ts';
+import { quoted } from '../../words/wording.ts';
 import { misfitWords } from './misfit-words.ts';
 import { explainRefusal } from './refusal-words.ts';
 
@@ -10,6 +12,7 @@ const MISSING_FROM_SWARM: ReadonlySet<Refusal> = new Set([
   'no-service',
   'no-node',
   'no-stack',
+  'empty-stack',
   'no-network',
   'external-network',
   'no-secret',
@@ -20,7 +23,7 @@ export const words: Words<'command-refused'> = ({ subject: { name: node }, figur
   const { command } = figures;
   const isOtherSwarm = figures.isElsewhere && MISSING_FROM_SWARM.has(figures.reason);
   return {
-    symptom: figures.isPartial ? t`\`${command}\` made only some of its changes.` : failedText(command, node),
+    symptom: symptomOf(figures, node),
     ...(figures.misfit ? misfitWords(command, figures.misfit) : explainRefusal(figures, node)),
     ...(isOtherSwarm && {
       cause: t`${node} is in a separate swarm, which the page does not show.`,
@@ -28,3 +31,11 @@ export const words: Words<'command-refused'> = ({ subject: { name: node }, figur
     }),
   };
 };
+
+function symptomOf({ command, isPartial, noEffect }: FindingFigures['command-refused'], node: string): string {
+  if (isPartial) return t`\`${command}\` made only some of its changes.`;
+  if (noEffect === undefined) return failedText(command, node);
+  if (noEffect === '') return t`\`${command}\` did nothing on ${node}.`;
+  const answer = quoted(noEffect);
+  return onlyReads(command) ? t`\`${command}\` listed nothing: ${answer}.` : t`\`${command}\` did nothing: ${answer}.`;
+}

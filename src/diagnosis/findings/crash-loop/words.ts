@@ -1,8 +1,8 @@
 import { t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
-import { taskName } from '../../words/findings/service-words.ts';
 import { exitExplanation } from '../../words/findings/task-words.ts';
 import type { Explanation, Words } from '../../words/findings/words.ts';
+import { taskName } from '../../words/names.ts';
 import { listOf } from '../../words/wording.ts';
 
 export const words: Words<'crash-loop'> = ({ subject: { name: service }, figures }) => {

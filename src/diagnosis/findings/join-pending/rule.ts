@@ -2,7 +2,9 @@
  * A `docker swarm join` has timed out, and its node keeps trying. The finding ends when the daemon restarts, and does
  * not cover a promotion.
  */
+
 import type { MachineView } from '../../../protocol/snapshot.ts';
+import { ownersOf } from '../../facts/address-owners.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { type Entry, type Found, machineSubject, type Rule } from '../rule.ts';
@@ -23,15 +25,23 @@ export const joinPending: Rule<'join-pending'> = {
       const isAlone = !situation.snapshot.machines.some(
         ({ name: other, role, swarm }) => other !== name && (role === 'manager' || swarm === 'locked'),
       );
+      const owners = join.remotes.map((remote) => ownersOf(situation.snapshot, hostOf(remote), name));
       return {
         severity: 'problem',
         subject: machineSubject(machine),
         since: join,
         causes: isAlone ? [] : [obstacleTo(machine, join.remotes, situation, found)],
-        figures: { remotes: [...join.remotes], isManager: machine.role === 'manager', ...(isAlone && { isAlone }) },
+        figures: {
+          remotes: [...join.remotes],
+          isManager: machine.role === 'manager',
+          ...(isAlone && { isAlone }),
+          ...(owners.some(Boolean) && { owners }),
+        },
       };
     }),
 };
+
+const hostOf = (remote: string): string => remote.replace(/:\d+$/, '');
 
 function obstacleTo(
   { name, role }: MachineView,
@@ -39,7 +49,7 @@ function obstacleTo(
   { machineNamed }: Situation,
   found: Found,
 ): Entry | undefined {
-  const hosts = remotes.map((remote) => remote.replace(/:\d+$/, ''));
+  const hosts = remotes.map(hostOf);
   const isTarget = (host: string): boolean => hosts.includes(host) || hosts.includes(machineNamed(host)?.address ?? '');
   const firewall = found
     .withCode('port-blocked')

@@ -1,11 +1,12 @@
 import { t } from '@lingui/core/macro';
 import { leave } from '../../words/findings/remedy.ts';
 import type { Words } from '../../words/findings/words.ts';
+import { addressName } from '../../words/names.ts';
 import { listOf } from '../../words/wording.ts';
 
 export const words: Words<'join-pending'> = ({ subject: { name: node }, figures }, cause) => {
   const { isManager, isAlone } = figures;
-  const address = listOf(figures.remotes);
+  const address = listOf(figures.remotes.map((remote, index) => addressName(remote, figures.owners?.[index])));
   const check = isManager
     ? t`Check its \`--advertise-addr\`, and that a leader reaches port 2377 there.`
     : t`Check that the address is a manager’s, that ${node} reaches it, and that the swarm has a leader.`;

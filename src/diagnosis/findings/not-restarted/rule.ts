@@ -26,6 +26,7 @@ export const notRestarted = serviceRule<'not-restarted'>('api', (service, situat
     causes: isAlike && !isMixed ? causes : [],
     figures: {
       task,
+      ...(record.node && { node: record.node }),
       count: slots.length,
       policy: left && { condition: left.condition, maxAttempts: left.maxAttempts },
       exit: failure && !isMixed ? exitFigures(record, failure, task) : null,

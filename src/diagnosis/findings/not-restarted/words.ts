@@ -1,13 +1,13 @@
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { forceUpdate } from '../../words/findings/remedy.ts';
-import { taskName } from '../../words/findings/service-words.ts';
 import { exitExplanation, exitText } from '../../words/findings/task-words.ts';
 import { sentences, type Words } from '../../words/findings/words.ts';
+import { taskName } from '../../words/names.ts';
 
 export const words: Words<'not-restarted'> = ({ subject: { name: service }, figures }) => {
   const { count, policy, exit, isOutdated } = figures;
-  const task = taskName(figures.task, exit?.node);
+  const task = taskName(figures.task, figures.node);
   return {
     // Such a task need not have ended: it may never have started, or still run on a node that was lost.
     symptom: plural(count, { one: `${task} is not restarted.`, other: `# tasks of ${service} are not restarted.` }),

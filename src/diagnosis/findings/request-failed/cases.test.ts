@@ -30,7 +30,7 @@ testSentences([
   {
     name: 'a host dials an overlay address',
     moves: ['node1: curl -m 3 10.0.0.5'],
-    says: /^Your request to 10.0.0.5:80 timed out\. Overlay addresses/,
+    says: /^Your request to 10.0.0.5:80 \(the load balancer on node4\) timed out\. Overlay addresses/,
   },
   {
     name: 'another service has a problem too',

@@ -1,8 +1,11 @@
 /** Your latest request got no answer, or an HTTP error. */
+import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { FailedRequest } from '../../../protocol/network-view.ts';
+import { withoutIds } from '../../../protocol/task-slot.ts';
+import { ownersOf } from '../../facts/address-owners.ts';
 import { tellingLine } from '../../facts/situation/slot-failures.ts';
 import { lastFailure } from '../last-failure.ts';
-import { endOf, shortName } from '../request-end.ts';
+import { endOf } from '../request-end.ts';
 import { CLUSTER, type Rule } from '../rule.ts';
 
 export const requestFailed: Rule<'request-failed'> = {
@@ -11,20 +14,37 @@ export const requestFailed: Rule<'request-failed'> = {
     const { request } = lastFailure(situation);
     if (!request || found.withCode('port-not-published').length > 0) return [];
     const { result, server, call, event, at } = request;
+    const last = call ?? request;
+    const [caller, node] = [last.caller?.name ?? '', last.origin.kind === 'outside' ? null : last.origin.machine];
+    const owners = ownersOf(situation.snapshot, last.target.host, node);
     const figures = {
       address: addressOf(request),
       result,
       server: server && {
-        name: shortName(server.name),
+        name: withoutIds(server.name),
         container: server.name,
         node: server.machine,
         log: tellingLine(server.log),
       },
-      call: call && { from: shortName(call.caller?.name ?? ''), address: addressOf(call) },
-      end: endOf(call ?? request, situation),
+      call: call && {
+        from: withoutIds(caller),
+        address: addressOf(call),
+        caller: { container: caller, machine: node ?? '' },
+      },
+      end: endOf(last, situation),
+      ...(owners && { owners }),
+      ...relayFigures(request),
     };
     return [{ severity: 'note', subject: CLUSTER, since: { id: event, at }, figures }];
   },
 };
 
 const addressOf = ({ target: { host, port } }: FailedRequest): string => (port > 0 ? `${host}:${port}` : host);
+
+/** A proxy's call has not failed if it brought back the backend's own error. */
+function relayFigures({ relay = [], call }: FailedRequest): Pick<FindingFigures['request-failed'], 'relay'> {
+  const containers = relay.map(({ container, machine }) => ({ container, machine }));
+  const backend = containers.pop();
+  const isOwnError = backend && (!call || call.server?.name === backend.container);
+  return isOwnError ? { relay: { proxies: containers, backend } } : {};
+}

@@ -2,15 +2,16 @@ import { t } from '@lingui/core/macro';
 import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { FindingFigures, RequestEnd } from '../../../protocol/finding.ts';
 import { sentences, type Words } from '../../words/findings/words.ts';
+import { addressName, containerTitle, staleAddressText } from '../../words/names.ts';
 import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
 import { listOf, quoted } from '../../words/wording.ts';
 
 export const words: Words<'request-failed'> = ({ figures }) => {
-  const { server, end, call } = figures;
+  const { server, end, call, owners } = figures;
   const isLogShown = end.is === 'answered' && !call && isTelling(end.log);
   return {
     symptom: symptomOf(figures),
-    cause: endText(end),
+    cause: (end.is === 'dropped' && !end.detail && staleAddressText(owners, call && callerOf(call))) || endText(end),
     details: sentences(
       end.is === 'answered' && isTelling(end.log) && statusText(end.status),
       !isLogShown && server?.log && logText(server.name, server.log),
@@ -21,15 +22,24 @@ export const words: Words<'request-failed'> = ({ figures }) => {
   };
 };
 
-function symptomOf({ address, result, server, call }: FindingFigures['request-failed']): string {
+type Figures = FindingFigures['request-failed'];
+
+const callerOf = ({ from, caller }: NonNullable<Figures['call']>): string => (caller ? containerTitle(caller) : from);
+
+function symptomOf({ result, server, call, owners, relay, ...figures }: Figures): string {
   const status = String(result);
+  if (relay) {
+    const [proxies, name] = [listOf(relay.proxies.map((one) => containerTitle(one))), containerTitle(relay.backend)];
+    return t`Your request went through ${proxies} to ${name}, which answered with HTTP ${status}.`;
+  }
   if (call) {
-    const { from, address: target } = call;
+    const [from, target] = [callerOf(call), addressName(call.address, owners)];
     return typeof result === 'number'
       ? t`Your request got HTTP ${status} after ${from} failed to call ${target}.`
       : t`Your request got no answer after ${from} failed to call ${target}.`;
   }
-  const name = server?.name ?? address;
+  const address = addressName(figures.address, owners);
+  const name = server ? containerTitle({ container: server.container, machine: server.node }) : address;
   if (typeof result === 'number') return t`Your request reached ${name}, which answered with HTTP ${status}.`;
   if (result === 'name not found') return t`Your request to ${address} ended at the DNS lookup.`;
   if (result === 'connection refused') return t`Your request to ${address} was refused.`;

@@ -1,9 +1,11 @@
 /** Requests are failing. Some have failed just now, and whatever made them fail is still there. */
+
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Severity } from '../../../protocol/finding.ts';
-import type { EndpointView } from '../../../protocol/network-view.ts';
+import type { AddressOwners, EndpointView } from '../../../protocol/network-view.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { ownersOf } from '../../facts/address-owners.ts';
 import { latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { earlyCallOf } from '../early-calls.ts';
@@ -73,6 +75,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           reason: run.drop ?? run.reason,
           detail: run.detail,
           ...(run.refusal && { refusal: run.refusal }),
+          ...(from && ownerFigures(target.host, run, situation)),
           ...(isUnlearned(run) && { isUnlearned: true as const }),
           ...(run.refusal &&
             service &&
@@ -101,6 +104,11 @@ function mayLackNetwork(caller: ServiceView, run: FailureRun, situation: Situati
     tasks.some(({ ended }) => ended && ended.at >= run.at) ||
     (situation.snapshot.network?.endpoints ?? []).some(lacksOne)
   );
+}
+
+function ownerFigures(host: string, { via }: FailureRun, { snapshot }: Situation): { owners: AddressOwners } | null {
+  const owners = ownersOf(snapshot, host, via ?? null);
+  return owners && { owners };
 }
 
 function otherHost({ detail }: FailureRun, { snapshot }: Situation): { tryFrom: string } | undefined {

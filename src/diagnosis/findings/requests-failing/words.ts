@@ -4,6 +4,7 @@ import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
 import { isBehind } from '../../../protocol/finding.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
 import type { Words } from '../../words/findings/words.ts';
+import { addressName, staleAddressText } from '../../words/names.ts';
 import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
 import { listOf } from '../../words/wording.ts';
 
@@ -14,9 +15,11 @@ export const words: Words<'requests-failing'> = ({ subject: { name: service }, f
     detail && 'node' in detail
       ? detail.node
       : (figures.via ?? ((detail && 'from' in detail && detail.from) || 'localhost'));
-  const address = figures.port > 0 ? `${target}:${port}` : target;
+  const address = addressName(figures.port > 0 ? `${target}:${port}` : target, figures.owners);
+  const stale = cause || detail ? '' : staleAddressText(figures.owners, from);
   const isExplained =
     cause ||
+    stale ||
     figures.refusal ||
     figures.reason === 'overloaded' ||
     figures.reason === 'name not found' ||
@@ -29,13 +32,16 @@ export const words: Words<'requests-failing'> = ({ subject: { name: service }, f
     cause:
       figures.isPassedOn && !(cause && isBehind(cause))
         ? t`${service} cannot answer in time, because a request between the services fails.`
-        : failureCause(figures, cause),
+        : stale || failureCause(figures, cause),
     details: !isExplained && !figures.isRemoved && !figures.isPassedOn && t`The cause is unknown.`,
     command: from === null ? `curl -m 2 ${entry}:${port}` : `docker service logs ${from}`,
     ...(figures.tryFrom && { host: figures.tryFrom }),
-    remedy: cause ? '' : failureRemedy(service, figures),
+    remedy: cause ? '' : stale ? staleRemedy(service) : failureRemedy(service, figures),
   };
 };
+
+const staleRemedy = (service: string): string =>
+  t`A program that looks up a name only at its start needs a restart, as with \`docker service update --force ${service}\`. To prevent this, let it look up the name again.`;
 
 function refusalText(refusal: ContainerRefusal): string {
   if (refusal.is === 'old-task') return t`Some reach an old task, which was started before that port was published.`;

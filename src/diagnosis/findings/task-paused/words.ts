@@ -1,6 +1,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { run } from '../../words/findings/remedy.ts';
 import type { Words } from '../../words/findings/words.ts';
+import { taskName } from '../../words/names.ts';
 
 export const words: Words<'task-paused'> = ({
   subject: { name: service },
@@ -8,10 +9,13 @@ export const words: Words<'task-paused'> = ({
 }) => ({
   symptom:
     others > 0
-      ? plural(others + 1, { other: `# containers of ${service} are paused, among them that of ${task}.` })
+      ? severalText(others + 1, service, taskName(task, node))
       : t`The container of ${task} on ${node} is paused.`,
   cause: t`Swarm still counts the task as running, and a request that goes to it gets no answer.`,
   command: 'docker ps',
   host: node,
   remedy: run(`docker unpause ${container}`, { host: node }),
 });
+
+const severalText = (count: number, service: string, task: string): string =>
+  plural(count, { other: `# containers of ${service} are paused, among them that of ${task}.` });

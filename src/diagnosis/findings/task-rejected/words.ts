@@ -3,8 +3,8 @@ import type { FindingFigures } from '../../../protocol/finding.ts';
 import { bindAdvice, loginAdvice, platformAdvice } from '../../words/container-remedies.ts';
 import { errorText, shortImageName } from '../../words/docker-terms.ts';
 import { run } from '../../words/findings/remedy.ts';
-import { taskName } from '../../words/findings/service-words.ts';
 import { type Explanation, explanationOf, type Words } from '../../words/findings/words.ts';
+import { taskName } from '../../words/names.ts';
 
 export const words: Words<'task-rejected'> = ({ subject: { name: service }, figures }) => {
   const { count } = figures;

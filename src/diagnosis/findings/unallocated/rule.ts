@@ -29,8 +29,14 @@ export const unallocated = serviceRule<'unallocated'>('api', (service, situation
     severity: 'problem',
     since: earliest(stuck.map((one) => situation.recordOf(one)?.created)) ?? situation.historyOf(service)?.changed,
     event: record?.unallocated?.id,
-    figures: { task: nameOf(task), taskId: task.id, count: stuck.length, reason, ...(ofNetwork && { ofNetwork }) },
+    figures: { ...taskFigures(task), count: stuck.length, reason, ...(ofNetwork && { ofNetwork }) },
   };
+});
+
+const taskFigures = (task: TaskView): { task: string; taskId: string; node?: string } => ({
+  task: nameOf(task),
+  taskId: task.id,
+  ...(task.machine && { node: task.machine }),
 });
 
 /** An agent waits for its node's address, and then rejects the task. From then on, the rejections tell of it. */
@@ -43,7 +49,7 @@ function ofNodes(service: ServiceView, situation: Situation): Omit<Report<'unall
     severity: 'problem',
     since: earliest(stuck.map((one) => situation.recordOf(one)?.created)) ?? wait,
     event: wait.id,
-    figures: { task: nameOf(task), taskId: task.id, count: stuck.length, reason: wait.reason, isOfNode: true },
+    figures: { ...taskFigures(task), count: stuck.length, reason: wait.reason, isOfNode: true },
   };
 }
 

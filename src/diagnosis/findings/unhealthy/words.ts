@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
-import { taskName } from '../../words/findings/service-words.ts';
 import type { Words } from '../../words/findings/words.ts';
+import { taskName } from '../../words/names.ts';
 
 export const words: Words<'unhealthy'> = ({ figures }) => {
   const { task: name, node, stopped, output } = figures;

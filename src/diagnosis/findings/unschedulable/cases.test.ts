@@ -47,7 +47,7 @@ testSentences([
       docker('service update -d --update-order start-first --force g'),
       'wait 40',
     ],
-    says: /A task of g stays Pending.*--update-order stop-first/,
+    says: /g on node3 stays Pending.*--update-order stop-first/,
     never: /of 6 done|Run fewer replicas/,
   },
   {
@@ -167,7 +167,7 @@ testSentences([
       docker('service create -d --name agent --mode global --reserve-cpu 1 nginx'),
       'wait 3',
     ],
-    says: /A task of agent stays Pending, because its node does not suit it/,
+    says: /agent on node4 stays Pending, because its node does not suit it/,
     never: /no node suits|add a node/,
   },
   {

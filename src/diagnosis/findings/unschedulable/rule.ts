@@ -66,6 +66,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
     causes: unavailable.map(({ id, is }) => (is === 'drain' ? found.get(id, 'node-drained') : found.absenceOf(id))),
     figures: {
       task: nameOf(task),
+      ...(task.machine && { node: task.machine }),
       taskId: task.id,
       count: stuck.length,
       error: task.err,

@@ -2,8 +2,9 @@ import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
 import { activate, type Remedy, run, stepsOf } from '../../words/findings/remedy.ts';
-import { constraintRemedy, taskName } from '../../words/findings/service-words.ts';
+import { constraintRemedy } from '../../words/findings/service-words.ts';
 import { type Prevention, sentences, type Words } from '../../words/findings/words.ts';
+import { taskName } from '../../words/names.ts';
 import { requirementText } from '../../words/reasons.ts';
 import { code, listOf } from '../../words/wording.ts';
 
@@ -11,7 +12,7 @@ type Figures = FindingFigures['unschedulable'];
 
 export const words: Words<'unschedulable'> = ({ subject: { name: service }, figures }) => {
   const { count, error, isGlobal, isRuledOut } = figures;
-  const task = taskName(figures.task, null);
+  const task = taskName(figures.task, figures.node);
   const filters: SchedulerFilter[] = isRuledOut ? [...figures.filters, 'constraints'] : figures.filters;
   const [cause = '', ...details] = [...reasons(figures, filters), t`Scheduler: “${error}”.`].filter(Boolean);
   return {

@@ -40,6 +40,16 @@ testSentences([
   },
   { name: 'a secret', moves: ['node1: echo x | docker secret create key -'], says: /created the secret key/ },
   {
+    name: 'every manager holds a secret',
+    moves: ['node1: echo x | docker secret create key -'],
+    says: /The managers keep secrets in the Raft log, and send a worker only those that its tasks use/,
+  },
+  {
+    name: 'every manager holds a config',
+    moves: ['node1: echo x | docker config create c -'],
+    says: /managers keep configs/,
+  },
+  {
     name: 'a label of a node',
     moves: [docker('node update --label-add disk=ssd node4')],
     says: /node4 changed: labels \(disk added\)/,

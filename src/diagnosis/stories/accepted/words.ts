@@ -62,7 +62,11 @@ function objectsText(kind: Kind, list: readonly string[]): string {
 
 function creationText(kind: Kind, isOverlay = false): string {
   if (isOverlay) return t`Services on the same network can reach each other by name.`;
-  return kind === 'network' ? '' : t`Only nodes with a task that uses it receive it.`;
+  if (kind === 'secret')
+    return t`The managers keep secrets in the Raft log, and send a worker only those that its tasks use.`;
+  return kind === 'config'
+    ? t`The managers keep configs in the Raft log, and send a worker only those that its tasks use.`
+    : '';
 }
 
 const removalText = (kind: Kind): string =>

@@ -5,7 +5,7 @@ testSentences([
     name: 'one of two replacements finds no node',
     start: 'blog',
     moves: [docker('node update --availability drain node2'), 'wait 2'],
-    says: /finds a node for only some of the new tasks/,
+    says: /places blogstack_app\.1 on node1\. Only some of the new tasks find a node/,
     never: /places each/,
   },
   {

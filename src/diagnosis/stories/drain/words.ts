@@ -4,7 +4,7 @@ import { type Outcome, type PhaseWords, taskList } from '../shared-words.ts';
 
 export const drainPhases = {
   draining: ({ node, ...phase }) => {
-    const tasks = taskList(phase.tasks);
+    const tasks = taskList(phase);
     if (!tasks && phase.delayed)
       return say(t`${node} is drained.`, t`A task that waits to start there may stay until its wait is over.`);
     return say(t`${node} is drained.`, tasks ? t`The leader stops ${tasks} there.` : t`The leader replaces its tasks.`);

@@ -32,6 +32,31 @@ testSentences([
     says: /Swarm marked node3 Down for a while/,
   },
   {
+    name: 'a leader behind a firewall loses its majority',
+    moves: ['!port-close node1 2377/tcp', 'wait 18'],
+    says: /^node1 lost its majority, and stepped down as leader\. A firewall on node1/,
+  },
+  {
+    name: 'lossy links cost the leader its majority',
+    moves: [...[2, 3].map((node) => `!link-quality node1 node${node} loss=0.9`), 'wait 39'],
+    says: /^node2 was elected leader after node1 lost its majority\. A slow or lossy link between node1 and/,
+  },
+  {
+    name: 'slow disks cost the leader its majority',
+    moves: [
+      ...[2, 3].map((node) => `!disk-slow node${node} 30000`),
+      docker('service scale -d web=7 || true'),
+      docker('ps'),
+      'wait 1',
+    ],
+    says: /^node1 lost its majority.* The slow disk of node\d/,
+  },
+  {
+    name: 'the recap names the manager with the higher term',
+    moves: ['!raft-timeout node2', 'wait 20'],
+    says: /^node1 stepped down for node2's higher term, and was elected leader again/,
+  },
+  {
     name: 'after a handover, the nodes report in at once',
     moves: [docker('node demote node1', 2), 'wait 4'],
     says: /^node\d has taken over\. No node is Unknown any more/,

@@ -36,7 +36,7 @@ export const leaderStories: Teller = (situation, found) => {
       ? {
           ...wait,
           step: first,
-          phase: old?.hasFailed ? { is: 'leader-stopped', leader } : steppedDown(leader, forced),
+          phase: old?.hasFailed ? { is: 'leader-stopped', leader } : steppedDown(leader, forced, old?.stepDown),
         }
       : wait && { ...wait, step: 'election' };
   const recap: Ended | null =
@@ -50,6 +50,7 @@ export const leaderStories: Teller = (situation, found) => {
                 election: {
                   ...electionOf(won, trigger, situation),
                   ...(first === 'leader-steps-down' && { followsStepDown: true }),
+                  ...(old?.stepDown && { stepDown: old.stepDown }),
                 },
               },
         }

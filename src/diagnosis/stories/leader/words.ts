@@ -1,11 +1,13 @@
 /** The stories of a loss and of a return tell their elections in these words too. */
+
 import { t } from '@lingui/core/macro';
+import type { Hindrance, StepDown } from '../../../protocol/story.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
 import type { Outcome, PhaseWords } from '../shared-words.ts';
 
 export const leaderPhases = {
-  'stepped-down': ({ leader, by }) => {
-    if (!by) return say(t`${leader} has stepped down as leader.`, timerText());
+  'stepped-down': ({ leader, by, reason }) => {
+    if (!by) return say(stepDownText(leader, reason), hindranceText(reason?.hindrance) || timerText());
     const { node } = by;
     return say(
       t`${node} has unseated the leader, ${leader}.`,
@@ -28,7 +30,7 @@ export const leaderPhases = {
     if (needed === 1)
       return say(t`${candidate} starts an election.`, t`As the only manager, it needs only its own vote.`);
     const rule = t`Winning takes the votes of a majority of the managers.`;
-    if (isHandover) return say(t`The leader has asked ${candidate} to take over.`, rule);
+    if (isHandover) return say(t`The leader is being demoted, and has asked ${candidate} to take over.`, rule);
     if (candidates.length > 1) return say(t`${candidate} timed out and compete in an election.`, rule);
     return say(t`${candidate} timed out and started an election.`, rule);
   },
@@ -61,7 +63,53 @@ const timerText = (): string => t`The first manager whose timer runs out starts 
 
 export function leaderRecap({ election, interrupted }: Outcome<'nodes'>): CaptionText {
   const leader = election?.leader ?? '';
-  return say(t`${leader} was elected leader.`, interruptedText(interrupted));
+  const reason = election?.stepDown;
+  return say(electedText(leader, reason), interruptedText(interrupted) || hindranceText(reason?.hindrance));
+}
+
+function stepDownText(leader: string, reason: StepDown | undefined): string {
+  if (reason?.is === 'no-majority') return t`${leader} lost its majority, and stepped down as leader.`;
+  if (reason?.is === 'demoted') return t`${leader} was demoted, and stepped down as leader.`;
+  if (reason?.is !== 'higher-term') return t`${leader} has stepped down as leader.`;
+  const { rival } = reason;
+  return t`${leader} stepped down, because ${rival} had a higher term.`;
+}
+
+function electedText(leader: string, reason: StepDown | undefined): string {
+  if (!reason) return t`${leader} was elected leader.`;
+  const old = reason.leader;
+  switch (reason.is) {
+    case 'no-majority':
+      return old === leader
+        ? t`${leader} lost its majority for a while, and was elected leader again.`
+        : t`${leader} was elected leader after ${old} lost its majority.`;
+    case 'demoted':
+      return t`${leader} was elected leader after ${old} was demoted.`;
+    case 'disk-full':
+      return t`${leader} was elected leader after a full disk stopped the manager on ${old}.`;
+    case 'higher-term': {
+      const { rival } = reason;
+      if (old === leader) return t`${leader} stepped down for ${rival}'s higher term, and was elected leader again.`;
+      return rival === leader
+        ? t`${leader} was elected leader after its higher term made ${old} step down.`
+        : t`${leader} was elected leader after ${rival}'s higher term made ${old} step down.`;
+    }
+  }
+}
+
+/** Returns an empty string without a hindrance. */
+function hindranceText(hindrance: Hindrance | undefined): string {
+  if (!hindrance) return '';
+  if ('node' in hindrance) {
+    const { node } = hindrance;
+    return hindrance.is === 'slow-disk'
+      ? t`The slow disk of ${node} had held up Raft's messages.`
+      : t`A firewall on ${node} had blocked Raft's messages.`;
+  }
+  const { from, to } = hindrance;
+  return hindrance.is === 'bad-link'
+    ? t`A slow or lossy link between ${from} and ${to} had held up Raft's messages.`
+    : t`The cut link from ${from} to ${to} had blocked Raft's messages.`;
 }
 
 export const newClusterRecap = ({ leader }: Outcome<'new-cluster'>): CaptionText =>

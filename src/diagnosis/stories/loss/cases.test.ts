@@ -39,7 +39,7 @@ testSentences([
     name: 'tasks move twice behind a partition',
     moves: ['!partition node3 node1', 'wait 20.5'],
     phase: { placements: [{ task: 'web.2' }, { task: 'web.4' }] },
-    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
+    says: /^The scheduler places .* New tasks wait for the restart delay/,
   },
   {
     name: 'two nodes are powered off together',
@@ -83,7 +83,7 @@ testSentences([
     name: 'a host that has joined again gets the tasks of its old entry',
     moves: [docker('swarm leave', 4), docker('swarm join --token {{worker-token}} node1:2377', 4), 'wait 17'],
     phase: { placements: [{ task: 'web.5', node: 'node4' }], rejoined: 'node4' },
-    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
+    says: /^The scheduler places .* New tasks wait for the restart delay/,
   },
   {
     name: 'one node is disconnected as another leaves',
@@ -184,7 +184,7 @@ testSentences([
     name: 'one task of a new service was placed on a dead node',
     moves: ['!power-off node4', docker('service create -d --name w2 --replicas 5 nginx'), 'wait 14.2'],
     phase: { placements: [{ task: expect.stringMatching(/^w2\./) }, { task: 'web.5' }] },
-    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
+    says: /^The scheduler places .* New tasks wait for the restart delay/,
   },
   {
     name: 'a node fails with the only task of a job',
@@ -254,7 +254,7 @@ testSentences([
     name: 'a scale-up gives way to the loss of a node that had one of its tasks',
     moves: ['!power-off node4', 'wait 2', docker('service scale -d web=12'), 'wait 14'],
     phase: { placements: [{ task: 'web.5' }, { task: 'web.9' }] },
-    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
+    says: /^The scheduler places .* New tasks wait for the restart delay/,
   },
   {
     name: 'a long restart delay holds up only one of two replacements',
@@ -265,7 +265,7 @@ testSentences([
       'wait 50',
     ],
     phase: { placements: [{ task: expect.stringMatching(/^slow\./) }] },
-    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
+    says: /^The scheduler places .* New tasks wait for the restart delay/,
   },
   ...['!power-off node5', docker('node update --availability drain node5')].map((loss) => ({
     name: `a slot that needs many attempts is not left out of the recap after ${loss}`,

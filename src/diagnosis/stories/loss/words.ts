@@ -2,7 +2,8 @@ import { plural, t } from '@lingui/core/macro';
 import { mayStillRunText, stillRunningText } from '../../words/findings/node-words.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
-import { type Outcome, type Phase, type PhaseWords, partlyPlacedText, startText, taskList } from '../shared-words.ts';
+import { placementText } from '../placement-words.ts';
+import { type Outcome, type Phase, type PhaseWords, taskList } from '../shared-words.ts';
 
 export const lossPhases = {
   failed: (phase) => say(failureText(phase), reactionText(phase)),
@@ -16,7 +17,7 @@ export const lossPhases = {
     );
   },
   down: ({ node, isOldEntry, isHeldUp, ...phase }) => {
-    const tasks = taskList(phase.tasks);
+    const tasks = taskList(phase);
     return say(
       isOldEntry ? t`The old entry of ${node} is marked Down.` : t`${node} is marked Down.`,
       isHeldUp
@@ -24,13 +25,7 @@ export const lossPhases = {
         : t`To get back to the desired count, the leader replaces ${tasks}.`,
     );
   },
-  rescheduling: ({ awaitsStop, isDelayed, isPartial }) =>
-    isPartial
-      ? partlyPlacedText()
-      : say(
-          t`The scheduler places each replacement task on a node.`,
-          awaitsStop ? t`New tasks wait for the old ones to stop.` : startText(isDelayed),
-        ),
+  rescheduling: placementText,
 } satisfies Partial<PhaseWords>;
 
 const oldEntryOf = (node: string): string => t`the old entry of ${node}`;

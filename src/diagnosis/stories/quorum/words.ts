@@ -17,9 +17,15 @@ export const quorumPhases = {
     );
   },
   'stepping-down': ({ leader }) =>
-    say(t`${leader} still acts as leader, but cannot change anything.`, t`It will notice and step down.`),
-  'no-leader': ({ locked }) =>
-    say(t`The swarm has no leader.`, lockedText(locked) || t`Too few managers are in contact to elect one.`),
+    say(
+      t`${leader} still acts as leader, but cannot change anything.`,
+      t`It will step down once it notices that it has lost its majority.`,
+    ),
+  'no-leader': ({ locked, steppedDown: leader }) =>
+    say(
+      leader ? t`The swarm has no leader: ${leader} lost its majority and stepped down.` : t`The swarm has no leader.`,
+      lockedText(locked) || t`Too few managers are in contact to elect one.`,
+    ),
   'changes-refused': () =>
     say(
       t`The swarm cannot change anything.`,

@@ -32,7 +32,7 @@ export const returnPhases = {
         : closedText(node) || t`It is Ready and can take new tasks.`,
     ),
   recovering: ({ isHeld, isDelayed, ...phase }) => {
-    const tasks = taskList(phase.tasks);
+    const tasks = taskList(phase);
     if (!isHeld) return say(t`The swarm starts its missing tasks.`, t`Starting: ${tasks}.`);
     return say(t`The swarm waits to start ${tasks}.`, isDelayed ? startText(true) : '');
   },

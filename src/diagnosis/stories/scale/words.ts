@@ -1,28 +1,28 @@
 import { plural, t } from '@lingui/core/macro';
 import type { ServiceChange } from '../../../protocol/story.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
-import { type Outcome, type PhaseWords, partlyPlacedText, startText, taskList } from '../shared-words.ts';
+import { placementText } from '../placement-words.ts';
+import { type Outcome, type PhaseWords, taskList } from '../shared-words.ts';
 
 export const scalePhases = {
   storing: ({ services }) => say(t`The leader stores the desired state.`, desiredText(services)),
   stored: ({ services }) => say(t`The desired state is stored.`, desiredText(services)),
   created: (phase) => {
-    const tasks = taskList(phase.tasks);
+    const tasks = taskList(phase);
     return say(
       t`The orchestrator creates ${tasks}.`,
       phase.staysNew ? t`A task is New until its networking is set up.` : t`The scheduler picks a node for each task.`,
     );
   },
-  scheduled: ({ isPartial }) =>
-    isPartial ? partlyPlacedText() : say(t`The scheduler places each new task on a node.`, startText(false)),
+  scheduled: (phase) => placementText({ ...phase, isDelayed: false }),
   checking: (phase) => {
-    const tasks = taskList(phase.tasks);
+    const tasks = taskList(phase);
     return phase.hasPassed
       ? say(t`A health check of ${tasks} has passed.`, t`The leader has yet to learn of it.`)
       : say(t`Swarm waits for a health check of ${tasks} to pass.`, t`Only then does a task count as Running.`);
   },
   verifying: (phase) => {
-    const tasks = taskList(phase.tasks, true);
+    const tasks = taskList(phase, true);
     return say(
       plural(phase.tasks.length, { one: `${tasks} has started.`, other: `${tasks} have started.` }),
       t`The next seconds show whether the program stays up.`,

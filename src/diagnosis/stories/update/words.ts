@@ -33,7 +33,7 @@ export const updatePhases = {
 
 /** Says the most pressing thing: a hold-up, a failure, or else the current work. */
 function progressText(phase: Phase<'updating'>): string {
-  const [error, tasks] = [phase.unplaced, taskList(phase.tasks)];
+  const [error, tasks] = [phase.unplaced, taskList(phase)];
   if (error) return t`A new task finds no node: “${error}”.`;
   if (phase.awaitsUnplaced) return unplacedWaitText();
   const work = tasks ? t`Now replacing ${tasks}.` : phase.isDelayed ? t`The updater waits for the update delay.` : '';

@@ -2,17 +2,9 @@
 
 import { t } from '@lingui/core/macro';
 import type { QuietEnd } from '../../../protocol/story.ts';
-import { isNumbered } from '../../../protocol/task-slot.ts';
 import { errorText } from '../docker-terms.ts';
 import { type Remedy, run } from './remedy.ts';
 import { sentences } from './words.ts';
-
-/** Names a task at the start of a sentence. That of a global service has no number, so its node tells it from the service. */
-export function taskName(task: string, node: string | null | undefined): string {
-  if (isNumbered(task)) return task;
-  const service = task;
-  return node ? t`${task} on ${node}` : t`A task of ${service}`;
-}
 
 /** `constraints` is empty if they are not known. */
 export const constraintRemedy = (constraints = ''): string =>

@@ -58,6 +58,7 @@ import { flowRefs, HopRecorder, noteDrop } from './hop-recorder.ts';
 import { refreshEntry } from './idle-timeout.ts';
 import { type ClientTargets, LoadGenerators, type Responder } from './load-generators.ts';
 import { EMPTY_HEADER, originMachine, pathFrom, startTransit, viewOf } from './packets.ts';
+import { noteUpstream } from './relays.ts';
 import { RequestTap } from './request-tap.ts';
 import { RequestTraces } from './request-traces.ts';
 import { restartAtClient, scheduleRetransmission } from './retransmission.ts';
@@ -182,6 +183,8 @@ export class Fabric implements FabricApi, RoutingContext {
       isOwn: request.isOwn ?? false,
       recorded: request.traced || request.sampled === true || id === this.inspected?.id,
       within: this.handling,
+      relays: request.relays ?? null,
+      upstream: null,
       load: request.load ?? null,
       reply,
       state: 'resolving',
@@ -237,6 +240,7 @@ export class Fabric implements FabricApi, RoutingContext {
     flow.reply = { ...flow.reply, token };
     flow.title = titleOf(payload);
     flow.askedAt = this.kernel.now;
+    flow.upstream = null;
     this.traces.asked(flow, payload, this.kernel.now);
     this.kernel.cancel(flow.timer);
     flow.timer = this.kernel.schedule(flow.timeout, 'flow.timeout', 'world', id);
@@ -670,6 +674,7 @@ export class Fabric implements FabricApi, RoutingContext {
 
   private finish(flow: Flow, result: FlowResult): void {
     if (!result.ok) this.reportToLoad(flow, result);
+    noteUpstream(this.state.flows, flow, result);
     if (flow.traced) noteOutcome(this.state, flow, result, this.now, this.host);
     this.log.ended(flow, result, this.kernel.now);
     this.notifyClient(flow, flow.event, (handler, { machine, token, container = '' }) =>

@@ -7,6 +7,7 @@ import { askerOf } from '../../runtime/process-context.ts';
 import type { FlowResult } from '../../runtime/sockets.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import type { Flow } from './flow-state.ts';
+import { relayOf } from './relays.ts';
 
 const LOG_LINES = 5;
 /** A plain container's later requests are its own business. */
@@ -36,6 +37,7 @@ export function noteOutcome(
   const { failedCall: call } = failed;
   const isServersCall =
     call?.origin.kind === 'container' && call.origin.container === server?.container && call.at >= askedAt;
+  const relay = result.ok ? relayOf(flow, result.response.status) : undefined;
   failed[isOwn ? 'failedRequest' : 'failedCall'] = {
     event,
     at,
@@ -50,6 +52,7 @@ export function noteOutcome(
     refusal: (!result.ok && flow.refusal) || null,
     server: container ? { machine: server.machine, name: container.config.name, log } : null,
     call: isServersCall ? (call.call ?? call) : null,
+    ...(relay && { relay }),
   };
 }
 

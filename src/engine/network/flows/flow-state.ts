@@ -1,6 +1,6 @@
 /** The state of flows and their packets in flight, as plain data. */
 
-import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
+import type { ContainerRefusal, HopEnd } from '../../../protocol/connection-view.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import type {
@@ -10,6 +10,7 @@ import type {
   FailedRequest,
   FlowOrigin,
   FlowView,
+  FormerAddress,
   Hop,
   LoadFailure,
   PacketStage,
@@ -134,6 +135,10 @@ export interface Flow {
   recorded: boolean;
   /** Flow that was being handled when this one was opened. */
   readonly within: number | null;
+  /** The client's flow for which a proxy has opened this one. */
+  readonly relays: number | null;
+  /** If its server is a proxy: the answer that it got for the current request, and the containers through which that came. */
+  upstream: { readonly status: number; readonly behind: readonly HopEnd[] } | null;
   readonly load: number | null;
   reply: ReplyTo | null;
   state: FlowView['state'];
@@ -234,6 +239,8 @@ export interface FabricState {
   ambientTotals: Omit<AmbientRequests, 'waiting'>;
   outsidePort: number;
   connections: Map<string, ConnectionRecord>;
+  /** By their keys, oldest first. */
+  formerAddresses: Map<string, FormerAddress>;
   /** Oldest first. */
   traces: RequestTrace[];
   requests: RecentRequests;
@@ -259,6 +266,7 @@ export function initialFabric(): FabricState {
     ambientTotals: { answered: 0, clientErrors: 0, failed: 0, failedSentAt: [] },
     outsidePort: 40_000,
     connections: new Map(),
+    formerAddresses: new Map(),
     traces: [],
     requests: { count: 0, list: [], samples: { typed: [], load: [], internal: [], troubled: [] } },
     typed: { latest: null, lookup: null },

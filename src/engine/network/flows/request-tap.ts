@@ -20,6 +20,7 @@ import type { FlowResult } from '../../runtime/sockets.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import { endText, type Flow } from './flow-state.ts';
 import { viewOf } from './packets.ts';
+import { relayOf } from './relays.ts';
 import { earlierLookup, type TypedRequests } from './typed-requests.ts';
 
 const MAX_ANSWER_LENGTH = 240;
@@ -114,10 +115,13 @@ export class RequestTap {
     }));
   }
 
-  ended({ id, hello, isBadAnswer }: Flow, result: FlowResult): void {
+  ended(asked: Flow, result: FlowResult): void {
+    const { id, hello, isBadAnswer } = asked;
     const { status = 0, body = '' } = result.ok ? result.response : {};
     const failure = result.ok ? null : result.reason;
+    const relay = result.ok && relayOf(asked, status);
     this.update(id, ({ flow }) => ({
+      ...(relay && { relay }),
       ...(hello && result.ok && { handshake: { hello, certificate: result.response.certificate } }),
       ended: { ...this.instant(), failure, status, answer: body.slice(0, MAX_ANSWER_LENGTH) },
       flow: {

@@ -1,5 +1,7 @@
 /** Keeps the user's latest request or lookup for the caption. Like the connection log, this only observes. */
+
 import { deepEqual } from '../../../lib/deep-equal.ts';
+import type { HopEnd } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { FlowOrigin, FlowView, Hop } from '../../../protocol/network-view.ts';
 import { LOOKUP_FLOW, LOOP_GAP, type TypedRequest } from '../../../protocol/request-story.ts';
@@ -7,6 +9,7 @@ import type { AppResponse, ResolveResult } from '../../runtime/sockets.ts';
 import type { Flow } from './flow-state.ts';
 import { hopRuleText } from './hop-text.ts';
 import { EMPTY_HEADER, viewOf } from './packets.ts';
+import { relayOf } from './relays.ts';
 import { resolverRule } from './routing.ts';
 
 const MAX_SERVERS = 100;
@@ -22,12 +25,10 @@ export function noteTyped(typed: TypedRequests, flow: Flow, outcome: AppResponse
   const { latest } = typed;
   const [isAnswered, status] = typeof outcome === 'string' ? [false, 0] : [true, outcome.status];
   const hasFailed = !isAnswered || status >= 500;
-  const run: TypedRequest['run'] =
+  const run: Run =
     latest && continues(latest, flow) ? latest.run : { since: flow.askedAt, count: 0, failed: 0, answers: [] };
-  const answers = new Map(run.answers);
-  const server = hasFailed ? undefined : flow.ends?.to?.container;
-  if (server && (answers.has(server) || answers.size < MAX_SERVERS))
-    answers.set(server, (answers.get(server) ?? 0) + 1);
+  const relay = isAnswered ? relayOf(flow, status) : undefined;
+  const server = hasFailed ? undefined : (relay?.at(-1) ?? flow.ends?.to);
   const ref = { flow: flow.id, sentAt: flow.askedAt };
   typed.latest = {
     ref,
@@ -39,15 +40,33 @@ export function noteTyped(typed: TypedRequests, flow: Flow, outcome: AppResponse
     },
     caller: flow.ends?.from?.container ?? null,
     status,
+    ...(relay && { relay }),
     ...(flow.hello &&
       typeof outcome !== 'string' && { handshake: { hello: flow.hello, certificate: outcome.certificate } }),
     run: {
       ...run,
       count: run.count + 1,
       ...(hasFailed && { failed: run.failed + 1, lastFailed: ref }),
-      answers: [...answers],
+      ...(server && { answers: withAnswer(run.answers, server) }),
+      ...(server && relay && { relayed: withProxies(run.relayed, relay.slice(0, -1)) }),
     },
   };
+}
+
+type Run = TypedRequest['run'];
+
+function withAnswer(answers: Run['answers'], { container, machine }: HopEnd): Run['answers'] {
+  const known = answers.find(([name, , node]) => name === container && node === machine);
+  if (known) return answers.map((one) => (one === known ? [container, known[1] + 1, machine] : one));
+  return answers.length < MAX_SERVERS ? [...answers, [container, 1, machine]] : answers;
+}
+
+function withProxies(relayed: Run['relayed'], passed: readonly HopEnd[]): NonNullable<Run['relayed']> {
+  const { count = 0, proxies = [] } = relayed ?? {};
+  const added = passed.filter(
+    ({ container, machine }) => !proxies.some((one) => one.container === container && one.machine === machine),
+  );
+  return { count: count + 1, proxies: [...proxies, ...added].slice(0, MAX_SERVERS) };
 }
 
 /** A loop may go round the nodes, but stays with one port, or in a container with one name. */

@@ -524,6 +524,8 @@ testEvery(4, [1, 2, 3, 4])('with pre-vote, the election after a cut cable is no 
 test('a demoted leader hands over, and no timer is said to run out', async () => {
   const reader = await play();
   await reader.followClosely('node1', 'docker node demote node1', 10);
-  expect(reader.transcript).toMatch(/The leader has asked node\d to take over\..*\n.*is the new leader/);
+  expect(reader.transcript).toMatch(
+    /The leader is being demoted, and has asked node\d to take over\..*\n.*is the new leader/,
+  );
   expect(reader.transcript).not.toMatch(/timer|timed out/);
 });

@@ -112,8 +112,17 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       'that is the leader': leader === (truth.leader?.name ?? null),
     };
   },
-  'stepped-down': ({ leader, by }, { truth, trace }, { startedAt, trigger }) => ({
+  'stepped-down': ({ leader, by, reason }, { truth, trace }, { startedAt, trigger }) => ({
     ...awaitsElection(truth),
+    'it had lost its majority':
+      reason?.is !== 'no-majority' ||
+      trace.has(
+        startedAt,
+        'raft.stepped-down',
+        ({ machine, data }) => machine === leader && data.lostMajority === true,
+      ),
+    'its rival had started an election':
+      reason?.is !== 'higher-term' || trace.has(0, 'raft.election.started', ({ machine }) => machine === reason.rival),
     'it has stepped down': trace.has(
       startedAt,
       'raft.stepped-down',

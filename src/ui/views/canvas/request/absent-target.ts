@@ -2,12 +2,13 @@
  * Explains a closed port or an unknown name. A request records only that its target was absent, so these sentences describe the present
  * state, and name no cause once that state has changed.
  */
+
 import { t } from '@lingui/core/macro';
 import { serviceNamed } from '../../../../diagnosis/requests/route.ts';
+import { containerTitle } from '../../../../diagnosis/words/names.ts';
 import { dropDetailText } from '../../../../diagnosis/words/reasons.ts';
 import type { EndpointView, FlowView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { withoutIds } from '../../../../protocol/task-slot.ts';
 import { machineNamed, nodeWithId } from '../../../state/rows.ts';
 import { openPorts } from './published-ports.ts';
 
@@ -53,7 +54,11 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
     return t`The name ${host} was not found, and no service has that name now. The name of a container or an alias resolves only on a shared user-defined network, and while the container runs.`;
   if (!sender || !owner)
     return t`The name ${host} was not found. A service's name resolves only on a shared network, and while one of its tasks runs.`;
-  const [client, service, node] = [withoutIds(sender.name), owner.name, origin.machine];
+  const [client, service, node] = [
+    containerTitle({ container: sender.name, machine: sender.machine }),
+    owner.name,
+    origin.machine,
+  ];
   const servers = endpoints.filter((one) => one.service === owner.id);
   if (servers.length === 0) return t`No container of ${service} is running, and without one it has no DNS name.`;
   const [own, theirs] = [overlaysOf(snapshot, [sender]), overlaysOf(snapshot, servers)];

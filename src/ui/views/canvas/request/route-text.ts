@@ -1,7 +1,10 @@
 /** Says in a sentence where a request went, or why it failed. */
+
 import { t } from '@lingui/core/macro';
+import { ownersOf } from '../../../../diagnosis/facts/address-owners.ts';
 import { addressOf, containerName, nodeName, portOf, targetName } from '../../../../diagnosis/requests/names.ts';
 import { connectionError, hasEnded, type Route } from '../../../../diagnosis/requests/route.ts';
+import { onNode, taskName } from '../../../../diagnosis/words/names.ts';
 import { dropDetailText, dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import { duration } from '../../../../diagnosis/words/wording.ts';
 import type { DropDetail } from '../../../../protocol/hop-rules.ts';
@@ -10,6 +13,7 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { hopRuleText } from '../../../narration/hop-rule.ts';
 import { machineNamed } from '../../../state/rows.ts';
 import { closedPortText, unknownNameText } from './absent-target.ts';
+import { endName, hostName, ownedAddress } from './request-names.ts';
 
 /** The hops of a long conversation are not all recorded, so a higher count could be too low. */
 const MOST_MESSAGES = 4;
@@ -26,14 +30,14 @@ export function routeText(snapshot: Snapshot, route: Route, caller: string | nul
   if (status === 'failed')
     return {
       lead: t`The request failed.`,
-      explanation: `${lostText(route)} ${drop ? dropText(snapshot, route, drop.hop) : silentFailureText(route)}`.trim(),
+      explanation:
+        `${lostText(route)} ${drop ? dropText(snapshot, route, drop.hop) : silentFailureText(snapshot, route)}`.trim(),
     };
   if (status === 'pending')
     return drop
       ? { lead: t`No answer yet.`, explanation: dropText(snapshot, route, drop.hop) }
       : { lead: t`The request is on its way.`, explanation: '' };
-  const server = task?.name ?? flow.target.host;
-  const node = task?.machine;
+  const server = serverName(snapshot, route);
   const container = route.delivery?.container;
   const isGone = container && !snapshot.network?.endpoints.some((one) => one.container === container);
   if (isGone && messagesOf(flow) > 1 && hasEnded(flow) && !flow.serverError)
@@ -42,12 +46,17 @@ export function routeText(snapshot: Snapshot, route: Route, caller: string | nul
       explanation: retryText(route) ?? pathText(snapshot, route, caller),
     };
   const error = String(flow.serverError ?? '');
-  const answered = node ? t`${server} on ${node} answered.` : t`${server} answered.`;
+  const answered = answeredText(task?.machine ? onNode(task.name, task.machine) : server);
   return {
     lead: error ? t`${server} answered with the error ${error}.` : flow.isBadAnswer ? badAnswerText(server) : answered,
     explanation: retryText(route) ?? pathText(snapshot, route, caller),
   };
 }
+
+const serverName = (snapshot: Snapshot, { task, flow }: Route): string =>
+  task ? endName(task) : hostName(snapshot, flow);
+
+export const answeredText = (server: string): string => t`${server} answered.`;
 
 export const badAnswerText = (server: string): string => t`${server} answered, but not with the expected page.`;
 
@@ -71,9 +80,12 @@ export function endNotes({ flow, via, attempt, delivery }: Route): { client: str
 }
 
 function lostText({ retry, entry }: Route): string {
-  const { name: task, machine: node } = retry?.lost.task ?? {};
-  if (retry?.lost.drop?.hop.reason === 'overloaded')
+  const lost = retry?.lost.task;
+  if (retry?.lost.drop?.hop.reason === 'overloaded') {
+    const task = lost && endName(lost);
     return task && entry ? t`${entry} first chose ${task}, whose queue was full.` : '';
+  }
+  const { name: task, machine: node } = lost ?? {};
   return task && node && entry ? t`${entry} first chose ${task} on ${node}, which was unreachable.` : '';
 }
 
@@ -84,11 +96,15 @@ function retryText(route: Route): string | null {
   return `${lostText(route)} ${t`TCP retried, and after ${delay} ${entry} chose again.`}`;
 }
 
+function senderName(snapshot: Snapshot, { container, machine }: { container: string; machine: string }): string {
+  const name = containerName(snapshot, container);
+  return snapshot.tasks.some(({ containerId }) => containerId === container) ? taskName(name, machine) : name;
+}
+
 function pathText(snapshot: Snapshot, { flow, via, entry, task }: Route, caller: string | null): string {
-  const { host, port } = flow.target;
+  const [host, { port }] = [hostName(snapshot, flow), flow.target];
   const node = task?.machine ?? '';
-  const client =
-    flow.origin.kind === 'container' ? (caller ?? containerName(snapshot, flow.origin.container)) : (entry ?? '');
+  const client = flow.origin.kind === 'container' ? (caller ?? senderName(snapshot, flow.origin)) : (entry ?? '');
   if (entry === null) return t`That address is outside the cluster.`;
   if (via === 'mesh')
     return node === entry
@@ -107,8 +123,9 @@ function pathText(snapshot: Snapshot, { flow, via, entry, task }: Route, caller:
 }
 
 /** Explains a failure in which no packet was dropped. */
-function silentFailureText({ flow, task, delivery }: Route): string {
-  const server = task?.name ?? flow.target.host;
+function silentFailureText(snapshot: Snapshot, route: Route): string {
+  const { flow, delivery } = route;
+  const server = serverName(snapshot, route);
   const last = flow.hops.at(-1);
   if (flow.outcome === 'timed out') {
     if (delivery && last?.way === 'back' && last.room !== 'client')
@@ -126,11 +143,11 @@ function silentFailureText({ flow, task, delivery }: Route): string {
 /** Explains why a packet was dropped at this hop. */
 export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: Hop): string {
   const port = portOf(hop.before.dst) || String(flow.target.port);
-  const address = addressOf(hop.before.dst);
+  const address = ownedAddress(snapshot, addressOf(hop.before.dst), hop.machine);
   const node = nodeName(hop);
   const cause = hop.detailCode ? causeText(snapshot, hop.detailCode) : '';
   const { code } = hop.ruleCode;
-  const server = task?.name ?? address;
+  const server = task ? endName(task) : address;
   const { host } = flow.target;
   switch (hop.reason) {
     case 'name not found':
@@ -151,10 +168,12 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
       return cause || t`A firewall on ${node} rejected the connection.`;
     case 'not on this network':
       if (code === 'icc-disabled' || (code === 'unroutable' && !cause)) return hopRuleText(hop.ruleCode);
-      return t`The client shared no network with ${host}.`;
+      return apartText(hostName(snapshot, flow));
     case 'no such address':
       if (code === 'address-gone' || code === 'container-gone')
         return t`It reached ${node}, but no container there had the address ${address} any more.`;
+      if (ownersOf(snapshot, addressOf(hop.before.dst), hop.machine)?.now === null)
+        return t`No container has the address ${address} any more.`;
       return snapshot.network?.overlays.some(({ name }) => flow.hops.some(({ network }) => network === name))
         ? t`${node} knew no container with the address ${address}. Nodes learn such addresses through gossip.`
         : t`${node} knew no container with the address ${address}.`;
@@ -175,6 +194,8 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
       return cause || t`The connection ended on ${node}.`;
   }
 }
+
+const apartText = (host: string): string => t`The client shared no network with ${host}.`;
 
 /** A request stays on the page after its fault is repaired, so a fault that is not known to last is dated. */
 export function causeText(snapshot: Snapshot, detail: DropDetail): string {

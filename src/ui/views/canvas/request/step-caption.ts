@@ -11,15 +11,21 @@ import {
   isWrite,
 } from '../../../../diagnosis/requests/commands.ts';
 import { routeOf } from '../../../../diagnosis/requests/route.ts';
+import { containerTitle } from '../../../../diagnosis/words/names.ts';
 import { type CaptionText, duration, listOf, say } from '../../../../diagnosis/words/wording.ts';
 import { numberText } from '../../../../lib/number-text.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { Hop } from '../../../../protocol/network-view.ts';
-import type { Exchange, Handshake, RequestStep } from '../../../../protocol/request-story.ts';
+import type { Exchange, Handshake, Place, RequestStep } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../../state/followed.ts';
+import { shortener } from '../task-names.ts';
+import { endName, hostName, ownedAddress, proxyList, relayText } from './request-names.ts';
 import { badAnswerText, dropText, routeText } from './route-text.ts';
 import { answerText, dropIn, isInferred, lookupOf, placeName } from './step-labels.ts';
+
+/** The owners of more addresses would not fit a caption. */
+const MOST_OWNERS = 3;
 
 export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText {
   const { step } = followed;
@@ -57,9 +63,15 @@ export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText
 const hasWaited = ({ story, exchange: { cause, began } }: Followed): boolean =>
   began.at > (story.exchanges[cause ?? 0]!.delivered?.at ?? began.at);
 
+/** A packet's label has less room than a caption, and the picture shows its node. */
+function nameOfPlace(place: Place, snapshot: Snapshot): string {
+  const name = placeName(place, snapshot);
+  return place.is === 'container' ? endName({ ...place, name }) : name;
+}
+
 const endsOf = ({ step: { sender, receiver }, exchange }: Followed, snapshot: Snapshot): [string, string] => [
-  placeName(sender, snapshot),
-  receiver ? placeName(receiver, snapshot) : exchange.flow.target.host,
+  nameOfPlace(sender, snapshot),
+  receiver ? nameOfPlace(receiver, snapshot) : hostName(snapshot, exchange.flow),
 ];
 
 const spanText = (span: Micros): string =>
@@ -89,7 +101,12 @@ function enterText(followed: Followed, snapshot: Snapshot): CaptionText {
 }
 
 export function lookupText(caller: string, hop: Hop, snapshot: Snapshot): CaptionText {
-  const { name, addresses, isVip } = lookupOf(hop, snapshot);
+  const { name, isVip, ...found } = lookupOf(hop, snapshot);
+  const { answer = [], machine } = hop;
+  const addresses =
+    isVip || answer.length > MOST_OWNERS
+      ? found.addresses
+      : answer.map((address) => ownedAddress(snapshot, address, machine)).join(', ');
   const lead = t`${caller} looks up the name ${name}.`;
   if (isVip && hop.answer!.length > 1)
     return say(lead, t`Several services share that name, so Docker's DNS answers with ${addresses}.`);
@@ -137,8 +154,8 @@ function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
   const isRepeated =
     before?.kind === 'send' &&
     before.receiver &&
-    placeName(before.sender, snapshot) === sender &&
-    placeName(before.receiver, snapshot) === receiver;
+    nameOfPlace(before.sender, snapshot) === sender &&
+    nameOfPlace(before.receiver, snapshot) === receiver;
   return say(isRepeated ? t`${sender} calls ${receiver} again.` : t`${sender} calls ${receiver}.`, way);
 }
 
@@ -169,7 +186,7 @@ function delayText(exchanges: readonly Exchange[], index: number, snapshot: Snap
   if (!cpu || !server) return '';
   const took = (ended?.at ?? flow.endedAt ?? Infinity) - began.at;
   if (cpu.isDone && own.reduce((total, one) => total + spent(one), 0) < took / 2) return '';
-  const [name, waited, computed] = [placeName(server, snapshot), spanText(cpu.waited), spanText(cpu.computed)];
+  const [name, waited, computed] = [nameOfPlace(server, snapshot), spanText(cpu.waited), spanText(cpu.computed)];
   if (cpu.waited === 0) return t`${name} computed for ${computed}.`;
   return cpu.computed > 0
     ? t`It waited ${waited} in the queue of ${name}, which then computed for ${computed}.`
@@ -248,7 +265,10 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   if (!ended || ended.failure)
     return { ...say(flow.state === 'failed' ? t`The request failed.` : t`No answer yet.`, reason), isAlarming: true };
   if (request.kind === 'lookup') return stepCaption(followedAt(story, 0), snapshot);
-  const name = server ? placeName(server, snapshot) : flow.target.host;
+  const { relay } = request;
+  const first = server ? nameOfPlace(server, snapshot) : hostName(snapshot, flow);
+  const relayed = (relay ?? []).map((one) => containerTitle(one, shortener(snapshot.services, 0)));
+  const name = relayed.at(-1) ?? first;
   if (failsHandshake(request) || isProbe(request)) return replyText(followedAt(story, 0), name, '');
   const [took, answer] = [spanText(ended.at - began.at), answerText(request)];
   const lead =
@@ -259,7 +279,7 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
         : t`${name} answered after ${took}.`;
   if (failure) {
     const hosts = listOf([
-      ...new Set(steps.filter(isFailure).map(({ exchange }) => exchanges[exchange]!.flow.target.host)),
+      ...new Set(steps.filter(isFailure).map(({ exchange }) => hostName(snapshot, exchanges[exchange]!.flow))),
     ]);
     return {
       ...say(lead, delayText(exchanges, 0, snapshot) || t`Calls that failed on the way: ${hosts}.`),
@@ -268,17 +288,21 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   }
   const reached = steps.flatMap(({ kind, receiver, exchange }) =>
     exchange > 0 && kind !== 'reply' && kind !== 'drop' && kind !== 'balance' && receiver
-      ? placeName(receiver, snapshot)
+      ? nameOfPlace(receiver, snapshot)
       : [],
   );
-  const others = listOf([...new Set(reached)]);
-  const rest = others
-    ? t`The request also involved ${others}.`
-    : request.reused
-      ? ''
-      : routeText(snapshot, routeOf(snapshot, flow)).explanation;
+  const others = listOf([...new Set(reached)].filter((one) => !relayed.includes(one)));
+  const rest =
+    othersText(others, relay, snapshot) ||
+    (request.reused ? '' : routeText(snapshot, routeOf(snapshot, flow)).explanation);
   return {
     ...say(lead, delayText(exchanges, 0, snapshot) || rest, isCut ? t`Further calls are not shown.` : ''),
     isAlarming: isRejected(request),
   };
+}
+
+function othersText(others: string, relay: Exchange['relay'], snapshot: Snapshot): string {
+  if (!relay) return others && t`The request also involved ${others}.`;
+  const proxies = proxyList(relay.slice(0, -1), snapshot);
+  return others ? t`The request went through ${proxies}, and also involved ${others}.` : relayText(relay, snapshot);
 }

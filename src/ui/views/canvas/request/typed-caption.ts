@@ -3,12 +3,14 @@
 import { plural, t } from '@lingui/core/macro';
 import { failsHandshake } from '../../../../diagnosis/requests/commands.ts';
 import { routeOf } from '../../../../diagnosis/requests/route.ts';
+import { containerTitle, onNode } from '../../../../diagnosis/words/names.ts';
 import { type CaptionText, listOf, say } from '../../../../diagnosis/words/wording.ts';
+import type { HopEnd } from '../../../../protocol/connection-view.ts';
 import { LOOKUP_FLOW, LOOP_FROM, type RequestRef, type TypedRequest } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { withoutIds } from '../../../../protocol/task-slot.ts';
 import { shortener } from '../task-names.ts';
-import { routeText } from './route-text.ts';
+import { hostName, placedName, proxyList, relayText } from './request-names.ts';
+import { answeredText, routeText } from './route-text.ts';
 import { handshakeText, lookupText } from './step-caption.ts';
 
 const MOST_NAMED = 6;
@@ -18,33 +20,64 @@ export const mostTelling = ({ ref, run }: TypedRequest): RequestRef =>
   (run.count >= LOOP_FROM && run.lastFailed) || ref;
 
 export function typedCaption(
-  { ref, flow, caller, status, run, handshake }: TypedRequest,
+  { ref, flow, caller, status, run, handshake, relay }: TypedRequest,
   snapshot: Snapshot,
 ): CaptionText {
   const [hop] = flow.hops;
-  if (ref.flow === LOOKUP_FLOW && hop?.answer) return lookupText(withoutIds(caller ?? hop.machine), hop, snapshot);
-  if (handshake && failsHandshake({ handshake })) return handshakeText(handshake, flow.target.host);
+  const shorten = shortener(snapshot.services, 0);
+  const sender =
+    caller && flow.origin.kind === 'container' ? { container: caller, machine: flow.origin.machine } : null;
+  if (ref.flow === LOOKUP_FLOW && hop?.answer)
+    return lookupText(sender ? containerTitle(sender) : hop.machine, hop, snapshot);
+  if (handshake && failsHandshake({ handshake })) return handshakeText(handshake, hostName(snapshot, flow));
   if (run.count >= LOOP_FROM && run.answers.length > 0 && flow.target.protocol !== 'icmp')
     return spreadText(run, snapshot);
+  if (relay) return relayedText(relay, status, snapshot);
   const route = routeOf(snapshot, { ...flow, serverError: status >= 400 ? status : undefined });
-  const shorten = shortener(snapshot.services, 0);
   const task = route.task && { ...route.task, name: shorten(route.task.name) };
-  const { lead, explanation } = routeText(snapshot, { ...route, task }, caller && shorten(withoutIds(caller)));
+  const { lead, explanation } = routeText(snapshot, { ...route, task }, sender && containerTitle(sender, shorten));
   return { ...say(lead, explanation), isAlarming: route.status === 'failed' || status >= 400 };
 }
 
-function spreadText({ count, failed, answers }: TypedRequest['run'], { services }: Snapshot): CaptionText {
-  const shorten = shortener(services, 0);
+function relayedText(relay: readonly HopEnd[], status: number, snapshot: Snapshot): CaptionText {
+  const [server, error] = [placedName(relay.at(-1)!, snapshot), String(status)];
+  const lead = status >= 400 ? t`${server} answered with the error ${error}.` : answeredText(server);
+  return { ...say(lead, relayText(relay, snapshot)), isAlarming: status >= 400 };
+}
+
+function spreadText(run: TypedRequest['run'], snapshot: Snapshot): CaptionText {
+  const { answers, failed } = run;
+  const shorten = shortener(snapshot.services, 0);
   const shares = answers
-    .map(([name, times]) => `${shorten(withoutIds(name))}\u00a0×${times}`)
+    .map(([container, times, machine]) => {
+      // Containers on different hosts may have the same name.
+      const hasNamesake = answers.some(([name, , node]) => name === container && node !== machine);
+      const name = hasNamesake ? onNode(container, machine) : containerTitle({ container, machine }, shorten);
+      return `${name}\u00a0×${times}`;
+    })
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   const spread = shares.length > MOST_NAMED ? listOf(shares) : shares.join(', ');
-  const lead =
-    failed > 0
-      ? t`${failed} of ${count} requests failed.`
-      : plural(answers.length, {
-          one: `All ${count} requests went to one container.`,
-          other: `${count} requests were spread over # containers.`,
-        });
-  return { ...say(lead, t`Answers: ${spread}.`), isAlarming: failed > 0 };
+  return { ...say(spreadLead(run, snapshot), t`Answers: ${spread}.`), isAlarming: failed > 0 };
+}
+
+function spreadLead({ count, failed, answers, relayed }: TypedRequest['run'], snapshot: Snapshot): string {
+  const [proxies, passed] = [proxyList(relayed?.proxies ?? [], snapshot), relayed?.count ?? 0];
+  if (failed > 0)
+    return relayed
+      ? t`${failed} of ${count} requests failed, and ${passed} got an answer through ${proxies}.`
+      : t`${failed} of ${count} requests failed.`;
+  if (!relayed)
+    return plural(answers.length, {
+      one: `All ${count} requests went to one container.`,
+      other: `${count} requests were spread over # containers.`,
+    });
+  return passed < count
+    ? plural(answers.length, {
+        one: `All ${count} requests went to one container, ${passed} of them through ${proxies}.`,
+        other: `${count} requests were spread over # containers, ${passed} of them through ${proxies}.`,
+      })
+    : plural(answers.length, {
+        one: `All ${count} requests went to one container, through ${proxies}.`,
+        other: `${count} requests were spread over # containers, through ${proxies}.`,
+      });
 }

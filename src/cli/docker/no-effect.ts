@@ -1,0 +1,15 @@
+/** The lines with which a command may succeed although it has done nothing. Each is printed, and reported for the caption. */
+import { formatDecimalSize } from '../../lib/memory-bytes.ts';
+import type { CommandContext } from './command.ts';
+
+export function printReclaimed({ out, reports }: CommandContext, bytes: number): void {
+  const line = `Total reclaimed space: ${formatDecimalSize(bytes)}`;
+  out(`${line}\n`);
+  reports.ifUnchanged(line);
+}
+
+export function printEmptyStack({ err, reports }: CommandContext, stack: string): void {
+  const line = `Nothing found in stack: ${stack}`;
+  err(`${line}\n`);
+  reports.ifUnchanged(line);
+}
