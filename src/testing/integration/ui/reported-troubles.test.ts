@@ -359,7 +359,7 @@ describe('a refused command', () => {
     ['Node4 was not found: did you mean node4?', 'node1: docker node promote Node4'],
     ['no secret named kye', SECRET, 'node1: docker service create --secret kye nginx'],
     ['no config named page', 'node1: docker config rm page'],
-    ['no task of a stack named web', 'node1: docker stack ps web'],
+    ['web is a service and not a stack', 'node1: docker stack ps web'],
     ['bakc was not found: did you mean back?', NETWORK, 'node1: docker network rm bakc'],
     ['web.5 is a task', 'node1: docker exec web.5 ls'],
     ['node1 has no volume named data', 'node1: docker volume rm data'],
