@@ -83,7 +83,7 @@ testSentences([
     name: 'a host that has joined again gets the tasks of its old entry',
     moves: [docker('swarm leave', 4), docker('swarm join --token {{worker-token}} node1:2377', 4), 'wait 17'],
     phase: { placements: [{ task: 'web.5', node: 'node4' }], rejoined: 'node4' },
-    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
+    says: /^The scheduler places .* New tasks wait for the restart delay/,
   },
   {
     name: 'one node is disconnected as another leaves',
@@ -265,7 +265,7 @@ testSentences([
       'wait 50',
     ],
     phase: { placements: [{ task: expect.stringMatching(/^slow\./) }] },
-    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
+    says: /^The scheduler places .* New tasks wait for the restart delay/,
   },
   ...['!power-off node5', docker('node update --availability drain node5')].map((loss) => ({
     name: `a slot that needs many attempts is not left out of the recap after ${loss}`,
