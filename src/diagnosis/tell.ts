@@ -86,7 +86,7 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
     .sort((a, b) => b.ended.at - a.ended.at || (b.action?.id ?? 0) - (a.action?.id ?? 0));
   return {
     story:
-      ended && holds(ended, situation, found)
+      ended && holds(ended, groupOf(ended, stories), situation, found)
         ? recapOf(withInterrupted(ended, situation), groupOf(ended, stories), situation, found, countRequests)
         : null,
     pacing: null,
@@ -99,13 +99,22 @@ function byUrgency(a: Outline, b: Outline): number {
   return rank(b) - rank(a) || (rank(a) > 0 ? 0 : a.trigger.id - b.trigger.id);
 }
 
-function holds(story: Outline & Ended, { now, history, isWatched }: Situation, found: Found): boolean {
+function holds(
+  story: Outline & Ended,
+  group: readonly Telling[],
+  { now, history, isWatched }: Situation,
+  found: Found,
+): boolean {
   const age = now - (story.toldAt ?? story.ended.at);
   if (isAfter(history.lastInput, story.ended) || (isWatched && !story.stuck && age > WATCHED_RECAP)) return false;
   // Only the quorum's own recap is true of a swarm that cannot react.
   if (story.outcome.is === 'quorum') return true;
   if (found.standstill) return false;
-  const own = findingsOf([story], found);
+  // The failed requests of any part are told below the recap.
+  const own = [
+    ...findingsOf([story], found),
+    ...findingsOf(group, found).filter(({ traits }) => traits.harm === 'requests'),
+  ];
   const others = found.all.filter(
     (entry) => entry.severity === 'problem' && entry.traits.harm !== 'worked-around' && !own.includes(entry),
   );

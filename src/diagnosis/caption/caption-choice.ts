@@ -70,18 +70,16 @@ function follows(surprise: Surprise, topic: Topic, { story, lastAction }: Moment
 /** A fault that has no story of its own, such as a firewall's rule, overlaps a story that begins within this time. */
 const OVERLAP: Micros = 15_000_000;
 
+/** A step makes room only for the user's latest fault. The recap of a lost quorum lasts, so it must not hide an older outage. */
 function noteBeside(story: StoryView, { findings = [] }: Moment): Finding | undefined {
-  const told = isMoving(story) ? 'beside-story' : 'beside-recap';
-  // The recap of a lost quorum lasts, so it must not hide an older outage.
-  const isOtherFault = (one: Finding): boolean =>
-    one.severity === 'problem' &&
-    !story.findings.includes(one.id) &&
-    !causeOf(one, findings) &&
-    (one.since > beginningOf(story) - OVERLAP || (story.steps.includes('quorum-lost') && failsRequests(one, findings)));
-  return (
-    findings.find(isOtherFault) ??
-    findings.find((one) => one.severity === 'note' && toldAs(one) === told && isOfStory(one, story))
+  const faults = findings.filter(
+    (one) => one.severity === 'problem' && !story.findings.includes(one.id) && !causeOf(one, findings),
   );
+  const notes = findings.filter((one) => one.severity === 'note' && isOfStory(one, story));
+  if (isMoving(story)) return notes.find((one) => toldAs(one) === 'beside-story') ?? faults.find(({ isNew }) => isNew);
+  const overlaps = (one: Finding): boolean =>
+    one.since > beginningOf(story) - OVERLAP || (story.steps.includes('quorum-lost') && failsRequests(one, findings));
+  return faults.find(overlaps) ?? notes.find((one) => toldAs(one) === 'beside-recap');
 }
 
 /** A loop that runs beside a story is not offered, so that the story keeps its control. */

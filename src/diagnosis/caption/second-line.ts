@@ -32,8 +32,8 @@ function withSurprise(text: CaptionText, surprise: Surprise, finding: Finding | 
   return text.keepsReason ? withThirdSentence(text, sentence) : { ...text, rest: sentence };
 }
 
-function withThirdSentence(text: CaptionText, visitors: string): CaptionText {
+function withThirdSentence(text: CaptionText, remark: string): CaptionText {
   // A quoted error and the engineer's raw event each count as one word.
   const words = `${text.lead} ${text.rest}`.replace(/“[^”]*”|\[.*\]$/g, 'X').split(' ').length;
-  return words <= MOST_WORDS ? { ...text, visitors } : text;
+  return words <= MOST_WORDS ? { ...text, remark } : text;
 }

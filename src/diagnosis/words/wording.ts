@@ -13,7 +13,7 @@ export interface CaptionText {
   /** Its consequence, or the next step. */
   rest: string;
   /** A third sentence, about the visitors or their requests. */
-  visitors?: string;
+  remark?: string;
   /** `rest` says what keeps a problem from ending, so no surprise replaces it. */
   keepsReason?: boolean;
   /** The object that "Why?" opens in the inspector. */

@@ -26,7 +26,8 @@ const byNumber = (a: string, b: string): number => a.localeCompare(b, 'en', { nu
 
 export function clauseText(kind: ClauseKind, subjects: readonly string[]): string {
   const count = subjects.length;
-  const names = kind === 'kill' || kind === 'replaced' ? taskList(subjects.toSorted(byNumber)) : listOf(subjects);
+  const names =
+    kind === 'kill' || kind === 'replaced' ? taskList({ tasks: subjects.toSorted(byNumber) }) : listOf(subjects);
   switch (kind) {
     case 'power':
       return plural(count, { one: `${names} is powered off`, other: `${names} are powered off` });

@@ -22,7 +22,7 @@ export function stepText(phase: StoryPhase, text: CaptionText): string {
       });
     }
     case 'draining': {
-      const [tasks, node] = [taskList(phase.tasks), phase.node];
+      const [tasks, node] = [taskList(phase), phase.node];
       if (!tasks && phase.delayed) return t`A task that waits to start on ${node} may stay until its wait is over.`;
       return tasks ? t`The leader stops ${tasks} on ${node}.` : t`The leader replaces the tasks of ${node}.`;
     }

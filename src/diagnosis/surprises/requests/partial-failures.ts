@@ -4,10 +4,14 @@ import { type Entry, type Found, isEntry } from '../../findings/rule.ts';
 
 export function partialFailures(found: Found): RequestsSurprise[] {
   const failing = found.withCode('requests-failing').filter(({ severity }) => severity === 'problem');
-  const faults = [...new Set(failing.map(({ cause }) => cause))].filter(isEntry);
+  const faults = [...new Set(failing.map(({ cause }) => cause))]
+    .filter(isEntry)
+    .sort((a, b) => a.origin.id - b.origin.id);
   const absences = faults.filter(({ traits }) => traits.aspect === 'absence');
   const isOnly = failing.every(({ cause }) => isEntry(cause) && absences.includes(cause));
-  const nodes = [...new Set(absences.map(({ subject }) => subject.name))].sort();
+  // Requests meet the nodes that the leader has not given up on by turns, and the sentence should not change with each.
+  const silent = found.withCode('node-silent').filter(({ figures }) => figures.outage !== null);
+  const nodes = [...new Set([...absences, ...silent].map(({ subject }) => subject.name))].sort();
   return faults.flatMap((fault): RequestsSurprise | [] => {
     const cause = fault === absences[0] ? ({ is: 'absent-node', nodes, isOnly } as const) : causeOf(fault);
     // The service that has been failing for the longest time is named, so that the sentence holds still.

@@ -23,7 +23,7 @@ function isUnresolved(subject, snapshot) {
 
 /** The caption names it or counts its kind, or the count of problems beside the caption stands for it. */
 function isCovered(subject, caption, { findings }) {
-  const text = [caption.lead, caption.rest, caption.visitors].join(' ');
+  const text = [caption.lead, caption.rest, caption.remark].join(' ');
   if (new RegExp(`\\b${subject}\\b|\\d+ (nodes|services|more)`).test(text)) return true;
   const own = findings.filter((one) => one.subject.name === subject);
   if (showsCount(findings, caption.told, Boolean(caption.why)) && own.length > 0) return true;

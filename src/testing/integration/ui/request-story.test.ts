@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
-import { requestShare } from '../../../diagnosis/caption/request-choice.ts';
 import { recentFailure } from '../../../protocol/request-history.ts';
 import { lengthMs, stopOf } from '../../../protocol/request-story.ts';
 import { followedAt, followedIn } from '../../../ui/state/followed.ts';
@@ -14,8 +13,10 @@ const plain = ({ lead, rest }) => `${lead} ${rest}`.replaceAll('\u00a0', ' ').tr
 const kindsOf = ({ steps }) => steps.map(({ kind }) => kind).join(' ');
 const captionsOf = async (viewer) =>
   (await stepSnapshots(viewer)).map((one, index) => plain(stepCaption(followedAt(one.followed, index), one)));
-const shareOf = ({ snapshot: { story, findings, typedRequest, now } }) =>
-  requestShare(chooseCaption(story, findings), typedRequest, now);
+function shareOf({ snapshot }) {
+  const { topic, offer = '' } = chooseCaption(snapshot);
+  return `${topic.is} ${offer}`.trim();
+}
 const saved = async (viewer) => {
   const { at, hash, inputs } = await viewer.call({ call: 'share', lens: 'cluster' });
   return { at, hash, inputs };
@@ -199,7 +200,7 @@ describe('following', () => {
 test.each(['curl node3:82', 'curl web'])('after %s, a finding offers the request', async (command) => {
   const viewer = await example('first-swarm');
   await viewer.run(command);
-  expect(shareOf(viewer)).toBe('offered');
+  expect(shareOf(viewer)).toBe('story typed');
 });
 
 test('a loop gets its spread, and never takes the caption from an election', async () => {
@@ -208,24 +209,24 @@ test('a loop gets its spread, and never takes the caption from an election', asy
   expect(plain(typedCaption(viewer.snapshot.typedRequest, viewer.snapshot))).toMatch(
     /^12 requests were spread over 6 .*web.6 ×\d/,
   );
-  expect(shareOf(viewer)).toBe('told');
+  expect(shareOf(viewer)).toBe('request typed');
   viewer.type('while true; do curl -s -m 1 node2; sleep 1; done', 'node4');
   await viewer.kill('node1');
   const shares = new Set();
   for (let second = 0; second < 60; second++) {
     await viewer.call({ call: 'advance', seconds: 1 });
-    if (viewer.story) shares.add(`${chooseCaption(viewer.story, viewer.snapshot.findings).is} ${shareOf(viewer)}`);
+    if (viewer.story) shares.add(shareOf(viewer));
   }
-  expect([...shares]).toEqual(['story null']);
+  expect([...shares]).toEqual(['story']);
   viewer.press('\x03', 'node4');
   await viewer.call({ call: 'advance', seconds: 4 });
-  expect(shareOf(viewer)).toBe('told');
+  expect(shareOf(viewer)).toBe('request typed');
 });
 
 test('a single request during another story is offered', async () => {
   const viewer = await example('first-swarm');
   await viewer.run('docker service scale -d web=7; curl node2');
-  expect(shareOf(viewer)).toBe('offered');
+  expect(shareOf(viewer)).toBe('story typed');
 });
 
 test("a client that talks to its own container's server is no news", async () => {

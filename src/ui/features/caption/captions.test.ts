@@ -1,12 +1,12 @@
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { describePhase, describeRecap } from '../../../diagnosis/stories/story-words.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
+import { READER } from '../../../testing/fixtures/ui/caption-reader.ts';
 import { staleView } from '../../../testing/fixtures/ui/watched.ts';
 import { waitedFor } from '../../../worker/playback/idle-wait.ts';
-import { useCluster } from '../../state/cluster-store.ts';
-import { describeChoice } from './caption-text.ts';
+import { captionOf } from './caption-text.ts';
 import { describeCluster } from './idle-caption.ts';
 import { ageText } from './watched-caption.tsx';
 
@@ -71,9 +71,7 @@ describe('at rest', () => {
   test('the session decides whether arrows are called connections', () => {
     const masked = { ...healthy, machines: healthy.machines.map((machine) => ({ ...machine, known: 'node' })) };
     expect(describeCluster(masked, 'application', true).rest).toMatch(/^Each arrow is a connection/);
-    onTestFinished(() => useCluster.setState({ start: null }));
-    useCluster.setState({ start: { ...scenarioNamed('first-swarm'), watched: { terminal: 'm1', allowWrite: false } } });
-    expect(describeCluster(masked, 'application', true).rest).toMatch(/^Services on the same network/);
+    expect(describeCluster(masked, 'application', true, true).rest).toMatch(/^Services on the same network/);
   });
 
   test('a lesson gets no invitation', () => {
@@ -88,8 +86,11 @@ describe('at rest', () => {
 });
 
 test('a moving story has its second sentence only while time is paused, and a recap always', () => {
-  const told = (phase, isBrief) =>
-    describeChoice({ is: 'story', story: { phase, steps: [] } }, [], { level: 'user', isBrief, eventWithId() {} });
+  const told = (phase, isPlaying) =>
+    captionOf(
+      { now: 1, story: { phase: { ...phase, endedAt: 1 }, steps: [], findings: [] } },
+      { ...READER, isPlaying },
+    );
   const phase = { is: 'heartbeats', node: 'node1', seconds: 20, running: 4, counted: 6 };
   expect(told(phase, true)).toMatchObject({ lead: 'The leader waits before it gives up on node1.', rest: '' });
   expect(told(phase, false).rest).toBe('Missing heartbeats do not show whether a node will come back.');

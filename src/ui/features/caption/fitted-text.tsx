@@ -19,14 +19,14 @@ const withShrinkingNames = (text: string): ReactNode[] =>
   ));
 
 export function FittedText({
-  text: { lead, rest, visitors = '', isAlarming, misfit },
+  text: { lead, rest, remark = '', isAlarming, misfit },
   className,
 }: {
   text: CaptionText;
   className: string;
 }) {
   usePublishedHeadline(lead, isAlarming);
-  const box = useFittedType(SIZES, `${lead} ${rest} ${visitors}`);
+  const box = useFittedType(SIZES, `${lead} ${rest} ${remark}`);
   return (
     <div
       ref={box}
@@ -40,7 +40,7 @@ export function FittedText({
           </b>{' '}
           <span className="mt-[0.1em] block min-h-[1.2em] text-[max(13px,0.715em)] text-t2 in-data-tight:inline in-data-tight:text-[1em]">
             <WithCode text={rest} prose={withShrinkingNames} />
-            {visitors && <b className="text-t1"> {visitors}</b>}
+            {remark && <b className="text-t1"> {remark}</b>}
           </span>
         </span>
       </p>

@@ -9,7 +9,7 @@ const MOST_MS = 2500;
 /** The lines on screen, each with the time from which it may be replaced. */
 export type Lines = readonly { text: string; readAt: number }[];
 
-const textsOf = ({ lead, rest, visitors = '' }: CaptionText): string[] => [lead, `${rest} ${visitors}`.trim()];
+const textsOf = ({ lead, rest, remark = '' }: CaptionText): string[] => [lead, `${rest} ${remark}`.trim()];
 
 const readingMs = (text: string): number => Math.min(MOST_MS, (text.match(/\S+/g)?.length ?? 0) * MS_PER_WORD);
 

@@ -1,0 +1,61 @@
+import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
+
+const VISITORS = ['visitors 2', 'wait 20'];
+const voting = (name, moves, says, never?) => ({
+  name,
+  start: 'voting-app',
+  moves: [...VISITORS, ...moves],
+  says,
+  never,
+});
+
+testSentences([
+  voting(
+    'a store dies with its node',
+    ['!power-off node4', 'wait 8'],
+    /^.* Voting fails, because redis\.1 was on node4\.$/m,
+  ),
+  voting(
+    'no request has timed out yet',
+    ['!power-off node4', 'wait 1'],
+    /^.* redis does not answer, because it ran only on node4/,
+  ),
+  voting(
+    'the worker keeps its connection to a dead host',
+    ['!power-off node4', 'wait 40'],
+    /^.* New votes are not counted, because worker still waits for the old redis\.1 on node4/,
+  ),
+  voting(
+    'the worker is scaled away',
+    [docker('service scale -d worker=0'), 'wait 15'],
+    /^.* because no task of worker is running/,
+  ),
+  voting(
+    'a store is paused',
+    [docker('pause $(docker ps -q)', 4), '!power-off node5', 'wait 12'],
+    /^.* because redis\.1 is paused/,
+  ),
+  voting('a store is cut off', ['!cable-cut node4', 'wait 9'], /^.* because redis\.1 is cut off on node4/),
+  voting(
+    'one of two replicas dies',
+    ['!power-off node5', 'wait 30'],
+    /^The swarm has recovered/,
+    /does not answer|Voting fails/,
+  ),
+  {
+    name: 'the services behind a dead gateway are not blamed, and no manager is needed',
+    start: 'microservices',
+    moves: [...VISITORS, '!power-off node2', 'wait 45', '!power-off node1', 'wait 20'],
+    says: /^With no manager at work.* Visits fail, because demo_api-gateway\.1 and demo_viz\.1 were on node1\.$/m,
+  },
+  {
+    name: 'without a quorum, the other nodes keep answering',
+    moves: ['clients 2', '!power-off node2', '!power-off node3', 'wait 60'],
+    says: /^.*accepts no changes\. Only the requests that go through node2 and node3 fail/,
+  },
+  {
+    name: 'a firewall is the headline, and the requests are its result',
+    moves: ['clients 2', '!port-close node4 4789/udp', 'wait 30'],
+    says: /^A firewall on node4.* Requests to web are failing as a result/,
+  },
+]);
