@@ -34,7 +34,7 @@ export function chooseCaption(moment: Moment): CaptionChoice {
     tier,
     topic,
     story,
-    told: [story?.findings ?? [], topic.is === 'finding' ? topic.finding.id : []].flat(),
+    told: toldBy(topic, moment),
     surprise: takesSurprise ? moment.surprises?.find((one) => follows(one, topic, moment)) : undefined,
     note: topic.is === 'story' ? noteBeside(topic.story, moment) : undefined,
     offer: offerOf(topic, moment),
@@ -54,6 +54,13 @@ function bestOf(candidates: readonly Candidate[]): Candidate & { takesSurprise: 
   const own = candidates.filter(({ tier }) => tier === name);
   if (order === 'newest') own.sort((a, b) => b.since - a.since);
   return { ...own[0]!, takesSurprise };
+}
+
+/** A finding covers its cause and its effects, but not the other parts of a story that it holds up. */
+function toldBy(topic: Topic, { findings = [] }: Moment): string[] {
+  if (topic.is === 'story') return topic.story.findings;
+  const own = topic.is === 'finding' ? [topic.finding] : [];
+  return own.flatMap((one) => [one, causeOf(one, findings) ?? one, ...effectsOf(one, findings)]).map(({ id }) => id);
 }
 
 /** Returns true if the surprise may be the second line of this topic. Surprises arrive with the most important first. */

@@ -46,7 +46,7 @@ function hangs({ from, to, lastSuccessAt, lastFailure }: ConnectionView, situati
   for (const task of tasksOf(to?.id)) {
     const node = lostNodeOf(task, situation);
     if (!node || (task.running?.at ?? Number.POSITIVE_INFINITY) > lastHeard || node.since.at < lastHeard) continue;
-    if (callers.some(({ running }) => !running || running.at > node.since.at)) continue;
+    if (callers.length === 0 || callers.some(({ running }) => !running || running.at > node.since.at)) continue;
     const target = task.slotNumber > 0 ? `${to!.name}.${task.slotNumber}` : to!.name;
     return { cause: { is: 'hung', target, node: node.name }, since: node.since };
   }
