@@ -8,7 +8,7 @@ import { isJob, SETTLES_WITHIN } from '../../facts/situation/slot-failures.ts';
 import { placementOf } from '../../facts/situation/task-index.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
 import { healthWait } from '../health-wait.ts';
-import { filledAt, isDelayed, nameOfRecord, problemOf, reachedAt, slotProgress } from '../slot-progress.ts';
+import { filledAt, isDelayed, nameOfRecord, namesOf, problemOf, reachedAt, slotProgress } from '../slot-progress.ts';
 import {
   type Ended,
   isTold,
@@ -155,7 +155,7 @@ function read(
       step: 'new-task',
       cause: started.lastEvent,
       since: lastStart?.at,
-      phase: { is: 'verifying', tasks: [task] },
+      phase: { is: 'verifying', ...namesOf([started]) },
       pacing: scheduling(`verifying ${failure.id}`, 2400, 3),
     };
   if (starting)

@@ -8,7 +8,13 @@ import type { StoryOutcome, StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../../facts/history/event-ref.ts';
 import type { Leadership } from '../../facts/history/raft-history.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
-import { type AbsentNode, hasDeparted, hasNewEntry, wasRefused } from '../../facts/situation/absent-nodes.ts';
+import {
+  type AbsentNode,
+  disconnectedManager,
+  hasDeparted,
+  hasNewEntry,
+  wasRefused,
+} from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import { watchedLoss } from '../../facts/situation/watched-loss.ts';
@@ -121,13 +127,20 @@ function tell(loss: Loss, awaited: readonly LostNode[], situation: Situation, fo
   return {
     trigger,
     action,
-    actions: nodes.map(({ name, outage }) => ({ kind: outage ?? 'down', name })),
+    actions: actionsOf(loss, situation),
     isResumed: tasks.wasStuck,
     steps,
     nodes: nodes.map(({ name }) => name),
     findings: nodes.map(({ id }) => found.absenceOf(id)),
     ...(reading ?? { lastsUntil: isOver ? replacedAt(tasks, down) : Number.POSITIVE_INFINITY }),
   };
+}
+
+/** The only manager keeps its quorum without its cable, and so marks the others Down although nothing has happened to them. */
+function actionsOf({ nodes }: Loss, { reach }: Situation): StoryAction[] {
+  const manager = nodes[0].outage === null && disconnectedManager(reach);
+  const own = nodes.map(({ name, outage }): StoryAction => ({ kind: outage ?? 'down', name }));
+  return manager ? [{ kind: 'cable', name: manager.name }, ...own] : own;
 }
 
 /** The leader was already missing its heartbeats for another reason, so its failure starts no clock. */

@@ -2,6 +2,11 @@ import { docker, join, joinSwarm, STRAY_SWARM, testSentences } from '../../../te
 
 testSentences([
   {
+    name: 'the leader that has stepped down is named, with its reason',
+    moves: ['!power-off node2', '!power-off node3', 'wait 18'],
+    says: /^The swarm has no leader: node1 lost its majority and stepped down\./,
+  },
+  {
     name: 'two managers have left',
     moves: [docker('swarm leave -f', 2), docker('swarm leave -f', 3), 'wait 45'],
     says: /cannot come back by itself/,

@@ -66,10 +66,11 @@ function consequences(
     .map(({ name }) => name)
     .sort();
   const locks = locked.length > 0 && { locked };
-  const ended = history.raft.before(trigger)?.ended;
+  const { ended, stepDown } = history.raft.before(trigger) ?? {};
+  const reason = stepDown?.is === 'no-majority' && { steppedDown: stepDown.leader };
   const last = ended && ended.id > trigger.id ? ended : trigger;
   const phases: [StoryStep, StoryPhase][] = [
-    ['no-leader', { is: 'no-leader', quorum, ...locks }],
+    ['no-leader', { is: 'no-leader', quorum, ...locks, ...reason }],
     ['changes-refused', { is: 'changes-refused' }],
     [lastStep(containers), { is: 'still-serving', containers }],
   ];

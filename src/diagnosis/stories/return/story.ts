@@ -6,7 +6,6 @@
 import type { Micros } from '../../../protocol/events.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
 import type { ReturnedNode, StoryAction, StoryStep } from '../../../protocol/story.ts';
-import { nameOf } from '../../../protocol/task-slot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { Leadership } from '../../facts/history/raft-history.ts';
 import { predecessorOf } from '../../facts/history/task-record.ts';
@@ -17,7 +16,7 @@ import { pairsOf } from '../../findings/link-pairs.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
 import { electionOf, isLatestElection, REGISTRATION, steppedDown, takingOver, voting, waiting } from '../election.ts';
 import { replacementOf } from '../replacement.ts';
-import { isDelayed, problemOf, repeatedFailureOf, sorted } from '../slot-progress.ts';
+import { isDelayed, namesOf, problemOf, repeatedFailureOf, sorted } from '../slot-progress.ts';
 import {
   type Ended,
   EXPLANATION,
@@ -212,7 +211,7 @@ function settling(
       since: toldAt,
       phase: {
         is: 'recovering',
-        tasks: starting.map(nameOf),
+        ...namesOf(starting),
         ...(isDelayed(starting) && { isHeld: true }),
         ...(starting.some(situation.awaitsDelay) && { isDelayed: true }),
       },

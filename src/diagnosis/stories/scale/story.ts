@@ -16,6 +16,7 @@ import { hasTrouble, isStalled, recentServices } from '../recent-changes.ts';
 import {
   filledAt,
   NOTHING_REPLACED,
+  namesOf,
   placedOf,
   problemOf,
   reachedAt,
@@ -179,7 +180,7 @@ function starting(rollout: Rollout, situation: Situation, found: Found): Moving 
       since: reachedAt('created', pending, situation),
       phase: {
         is: 'created',
-        tasks: sorted(pending, [...starting, ...started].filter(isFellow)).map(nameOf),
+        ...namesOf(sorted(pending, [...starting, ...started].filter(isFellow))),
         ...(pending.some(staysNew) && { staysNew: true }),
       },
       pacing: scheduling(`created ${trigger.id}`, 2400, 0.05),
@@ -257,7 +258,7 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
     step: 'started',
     cause: lastStart.id,
     since: lastStart.at,
-    phase: { is: 'verifying', tasks: sorted(started.filter(isYoung)).map(nameOf) },
+    phase: { is: 'verifying', ...namesOf(sorted(started.filter(isYoung))) },
     pacing: { ...scheduling(`verifying ${trigger.id}`, 2200, 3), until: toldAt },
   };
 }

@@ -32,7 +32,7 @@ testSentences([
       docker('service update -d --force g'),
       'wait 2',
     ],
-    says: /Now replacing a task of g/,
+    says: /Now replacing g on node\d\./,
   },
   {
     name: 'a constraint takes a global service off the workers',

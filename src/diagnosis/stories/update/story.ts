@@ -4,7 +4,6 @@ import type { Micros } from '../../../protocol/events.ts';
 import { imageChange } from '../../../protocol/image-change.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryStep } from '../../../protocol/story.ts';
-import { nameOf } from '../../../protocol/task-slot.ts';
 import { type EventRef, earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import { quietEndIn, type ServiceRecord, type Update } from '../../facts/history/service-history.ts';
 import { predecessorOf, type TaskRecord } from '../../facts/history/task-record.ts';
@@ -14,7 +13,7 @@ import { isJob } from '../../facts/situation/slot-failures.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
 import { hasTrouble, isStalled, recentServices, SEEN_WITHIN, UPDATES_WITHIN } from '../recent-changes.ts';
-import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, slotProgress, sorted } from '../slot-progress.ts';
+import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, namesOf, slotProgress, sorted } from '../slot-progress.ts';
 import {
   type Ended,
   isTold,
@@ -236,9 +235,7 @@ function read(
     situation
       .recordOf(task)
       ?.slot.some(({ id, created, running }) => id !== task.id && running && isAfter(created, from)) ?? false;
-  const tasks = sorted(underWay, overlapping)
-    .filter((task) => !isAdded(task) && !isRestart(task))
-    .map(nameOf);
+  const tasks = sorted(underWay, overlapping).filter((task) => !isAdded(task) && !isRestart(task));
   const isBetweenSlots = tasks.length === 0 && renewed.length === done && lastStart !== null;
   const quiet = situation.now - record.lastEvent.at;
   const isDelayed = row.hasUpdateDelay === true && isBetweenSlots && quiet >= DELAY_FROM;
@@ -260,7 +257,7 @@ function read(
     phase: {
       is: 'updating',
       service,
-      tasks,
+      ...namesOf(tasks),
       done: reached - overlapping.length,
       total,
       changes,
