@@ -1,5 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster } from '../../engine/cluster.ts';
+import { currentOf } from '../../protocol/story.ts';
 import { testEvery } from '../../testing/fixtures/sample.ts';
 import { cluster, Viewer } from '../../testing/fixtures/worker/viewer.ts';
 
@@ -401,6 +402,23 @@ describe('time', () => {
       await viewer.frame();
     }
     expect(pausedAt).toEqual(leaderPhases);
+  });
+
+  test('step-by-step mode pauses at the steps of both actions of a joint story', async () => {
+    const viewer = await Viewer.of(undefined, { paused: true });
+    await viewer.kill('node4');
+    await viewer.call({ call: 'advance', seconds: 5 });
+    await viewer.kill('node5');
+    const pausedAt: string[] = [];
+    viewer.setTime({ stepByStep: true });
+    while (viewer.story?.phase.is !== 'recap') {
+      viewer.setTime({ playing: true });
+      await viewer.frame();
+      await viewer.until(() => !viewer.time.playing || viewer.story?.phase.is === 'recap');
+      const { nodes, phase } = currentOf(viewer.story!);
+      pausedAt.push(`${nodes} ${phase.is}`);
+    }
+    expect(pausedAt).toEqual(expect.arrayContaining(['node4 down', 'node5 heartbeats', 'node5 down']));
   });
 
   test.each<[string, boolean, (viewer: Viewer) => unknown]>([

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { durationText } from '../../../ui/features/timeline/chapter-text.ts';
+import { chaptersOf, storyAt } from '../../../ui/features/timeline/chapters.ts';
 import { entriesOf } from '../../../ui/features/timeline/use-actions.ts';
 import { Viewer } from '../../fixtures/worker/viewer.ts';
 import { trueDurations } from '../../invariants/narration/durations.ts';
@@ -106,4 +107,19 @@ test('a node is not called Down while the new leader still waits for it', async 
   await viewer.kill('node1');
   await viewer.call({ call: 'advance', seconds: 30 });
   expect(entries(viewer)[1].chapters.at(-1).label).toBe('Heartbeats missed');
+});
+
+test('the time bar shows the steps of an update and of the failure that overlaps it', async () => {
+  const viewer = await play([]);
+  await viewer.run('docker service update -d --image nginx:1.27 web');
+  await viewer.call({ call: 'advance', seconds: 3 });
+  await viewer.kill('node1');
+  await viewer.call({ call: 'advance', seconds: 120 });
+  const [all, { beats, snapshot }] = [entries(viewer), viewer];
+  const focus = { current: 2, open: storyAt(beats, all[2], snapshot.now), isStuck: false, isOver: true, growth: 0 };
+  const chaptersAt = (width) => chaptersOf(all, beats, { ...focus, width }, () => 90);
+  for (let width = 0; width < 1400; width += 20)
+    expect(chaptersAt(width).every((chapter) => Number.isFinite(chapter.width))).toBe(true);
+  const steps = chaptersAt(780).flatMap(({ story, names }) => (story ? `${names} ${story.step}` : []));
+  expect(steps.join()).toMatch(/^web update-starts,web slots,node1 leader-fails,.*node1 election.*web slots/);
 });

@@ -65,22 +65,25 @@ test.each([
       'wait 50',
     ],
     told: [
-      /^Without node2 and node3, the quorum is lost/,
+      /^node3 and node2 have left the swarm, and the quorum is lost/,
       /accepts no changes/,
-      /^node1 has forced a new cluster/,
-      /^node3 and node2 have left the swarm\. The lost tasks run again/,
+      /node1 forced a new cluster/,
+      /^node3 and node2 have left the swarm, and node1 forced a new cluster\. The lost tasks run again/,
     ],
   },
   {
     name: 'a worker that fails without a quorum',
     moves: ['!power-off node2', '!power-off node3', 'wait 35', '!power-off node4', 'wait 5'],
-    told: [/^node4 is powered off\. The swarm has no quorum/, /^The swarm has no quorum.* Managers in contact: 1 of 3/],
+    told: [
+      /node4 are powered off, and the quorum is lost\. .*nobody reacts/,
+      /^The swarm has no quorum.* Managers in contact: 1 of 3/,
+    ],
     never: /Without node4|leader does not know/,
   },
   {
     name: 'an election during the wait for another node',
     moves: ['!power-off node4', 'wait 10', '!power-off node1', 'wait 54'],
-    told: [/^The swarm has recovered from losing node1\. node\d is the new leader/],
+    told: [/^The swarm has recovered from losing node4 and node1\. node\d is the new leader/],
   },
   {
     name: 'a closed VXLAN port',
@@ -127,7 +130,7 @@ test.each([
       'wait 20',
     ],
     told: [
-      /^The swarm has no leader\. node1, node2 and node3 are locked/,
+      /^node1, node2 and node3 are locked, and the quorum is lost\. The swarm has no leader/,
       /accepts no changes\. node1, node2 and node3 are locked/,
     ],
     never: /rejoin|is starting/,
@@ -166,7 +169,7 @@ test.each([
       '!power-off node5',
       'wait 60',
     ],
-    told: [/waits for the update delay/, /^node5 is powered off/, /^Updating web/],
+    told: [/waits for the update delay/, /^web is being updated, and node5 is powered off/, /off\. Updating web/],
   },
   {
     name: 'a service whose node fails after it was deployed',
@@ -289,8 +292,8 @@ test.each([
     name: 'a leader whose disk is full',
     moves: ['!disk-full node1', 'wait 2', '!container-crash node4 web 1', 'wait 60'],
     told: [
-      /^The leader, node1, has stopped its manager\. Its disk was too full/,
-      /^node[23] cannot know yet/,
+      /node1 stepped down as leader\. The disk of node1 was too full/,
+      /node[23] cannot know yet/,
       /^The disk of node1 is full\. A manager stops/,
     ],
   },
@@ -328,7 +331,7 @@ test.each([
       '!links-mend node1 node4',
       'wait 5',
     ],
-    told: [/^The links to node3 and node5 are restored/],
+    told: [/^Links to node3 and node5 are restored/],
     never: /kept starting elections/,
   },
   ...['!power-off node5', '!partition node5', docker('node update --availability drain node5')].map((move) => ({
@@ -345,7 +348,7 @@ test.each([
   {
     name: 'nodes that are cut off, and have not failed',
     moves: ['!partition node4 node5', 'wait 40'],
-    told: [/^node4 is marked Down/, /^The swarm carries on without node4 and node5/],
+    told: [/node4 is marked Down/, /^The swarm carries on without node4 and node5/],
     never: /has recovered/,
   },
   {

@@ -55,6 +55,8 @@ const STEP_WEIGHTS: Partial<Record<ChapterStep, number>> = {
   created: 1.5,
   slots: 3,
 };
+/** The steps of a joint story are many, so they get only the room for a short label, with or without a name. */
+const JOINT_WEIGHTS = { named: 1.45, plain: 0.85 } as const;
 const GAP_WEIGHTS = { least: 0.35, perDoubling: 0.2, perHighlight: 0.15, most: 1.5 } as const;
 /** In pixels. A step's widths are for a weight of 1. */
 const WIDTHS = { step: 62, leastStep: 46, longestName: 150, fold: 72, padding: 16, leastStory: 240 } as const;
@@ -111,12 +113,13 @@ export function chaptersOf(
   ];
   const weigh = (chapter: Chapter): number => {
     if (open.length > 1 && chapter.entries.length > 0) return chapter.kind === 'gap' ? GAP_WEIGHTS.least / 2 : 0;
+    if (chapter.names.length > 0) return needsName(chapter, open) ? JOINT_WEIGHTS.named : JOINT_WEIGHTS.plain;
     return focus.isStuck && chapter === open.at(-1) ? GAP_WEIGHTS.most : weightOf(chapter, focus);
   };
   // A narrow track has room for either the steps or the names.
   const isCramped = open.length > 1 && roomBeside(shown(from, to)) < WIDTHS.leastStep * sum(open.map(weigh));
   const prefersNames = entries.length > (width < WIDTHS.leastStory ? 1 : 2);
-  if (isCramped && focus.isOver && prefersNames) open = named.slice(from, to + 1);
+  if (isCramped && focus.isOver && prefersNames && from === to) open = [named[from]!];
   else if (isCramped || entries.length === 1)
     for (const one of [named[0]!, ...open]) if (one.kind === 'action') one.kind = 'gap';
 
@@ -142,6 +145,13 @@ function openEntries(entries: readonly ActionEntry[], beats: readonly Beat[], fo
   const own = entries.flatMap((entry, index) => (index === current || entry.joint === joint ? index : []));
   const steps = sum(own.map((index) => entries[index]!.chapters.length));
   return steps * WIDTHS.leastStep <= width ? [own[0]!, own.at(-1)!] : [current, current];
+}
+
+/** A step needs its name once the steps of several actions mix. Several names would not fit, so they are left to the tooltip. */
+function needsName(chapter: Chapter, open: readonly Chapter[]): boolean {
+  const before = open.slice(0, open.indexOf(chapter));
+  const isMixed = before.some(({ story, names }) => story && names.join() !== chapter.names.join());
+  return isMixed && chapter.names.length === 1 && before.at(-1)?.entries.length === 0;
 }
 
 function emptyChapter(kind: Chapter['kind'], story: BeatStory | null, from: Micros): Chapter {
