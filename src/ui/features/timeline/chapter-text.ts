@@ -12,10 +12,13 @@ const MOST_NAMES = 3;
 export function stepLabels(step: ChapterStep, nodes: readonly string[], names: readonly string[] = []): Labels {
   if (names.length === 0) return plainLabels(step, nodes);
   const [whole, ...short] = plainLabels(step, []);
-  const others = names.length - 1;
-  const who = names.length > MOST_NAMES ? `${names[0]} +${others}` : names.join(', ');
-  const named = (label: string): string => t`${who}: ${label}`;
+  const named = (label: string): string => namedLabel(label, names);
   return [named(whole), ...short.map(named), ...(short.length > 0 ? short : [whole])];
+}
+
+export function namedLabel(label: string, names: readonly string[]): string {
+  const subjects = names.length > MOST_NAMES ? `${names[0]} +${names.length - 1}` : names.join(', ');
+  return t`${subjects}: ${label}`;
 }
 
 function plainLabels(step: ChapterStep, nodes: readonly string[]): Labels {

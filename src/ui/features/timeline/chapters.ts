@@ -5,6 +5,7 @@
 import type { Beat, BeatStory, ChapterStep } from '../../../protocol/beat.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { jointsOf, namesOf, storyIdOf } from '../../../protocol/joint-beats.ts';
+import { namedLabel, stepLabels } from './chapter-text.ts';
 import type { ActionEntry } from './use-actions.ts';
 
 export interface Chapter {
@@ -55,8 +56,6 @@ const STEP_WEIGHTS: Partial<Record<ChapterStep, number>> = {
   created: 1.5,
   slots: 3,
 };
-/** The steps of a joint story are many, so they get only the room for a short label, with or without a name. */
-const JOINT_WEIGHTS = { named: 1.45, plain: 0.85 } as const;
 const GAP_WEIGHTS = { least: 0.35, perDoubling: 0.2, perHighlight: 0.15, most: 1.5 } as const;
 /** In pixels. A step's widths are for a weight of 1. */
 const WIDTHS = { step: 62, leastStep: 46, longestName: 150, fold: 72, padding: 16, leastStory: 240 } as const;
@@ -113,7 +112,8 @@ export function chaptersOf(
   ];
   const weigh = (chapter: Chapter): number => {
     if (open.length > 1 && chapter.entries.length > 0) return chapter.kind === 'gap' ? GAP_WEIGHTS.least / 2 : 0;
-    if (chapter.names.length > 0) return needsName(chapter, open) ? JOINT_WEIGHTS.named : JOINT_WEIGHTS.plain;
+    if (chapter.story && chapter.names.length > 0)
+      return (textWidth(leastLabelOf(chapter, chapter.story, open)) + WIDTHS.padding / 2) / WIDTHS.leastStep;
     return focus.isStuck && chapter === open.at(-1) ? GAP_WEIGHTS.most : weightOf(chapter, focus);
   };
   // A narrow track has room for either the steps or the names.
@@ -147,11 +147,16 @@ function openEntries(entries: readonly ActionEntry[], beats: readonly Beat[], fo
   return steps * WIDTHS.leastStep <= width ? [own[0]!, own.at(-1)!] : [current, current];
 }
 
-/** A step needs its name once the steps of several actions mix. Several names would not fit, so they are left to the tooltip. */
-function needsName(chapter: Chapter, open: readonly Chapter[]): boolean {
+/**
+ * Returns the label that a step of a joint story gets room for. The steps are many, so it is the shortest one, with a name only where the
+ * subject changes. An action's own name serves for the step after it, and several names are left to the tooltip.
+ */
+function leastLabelOf(chapter: Chapter, story: BeatStory, open: readonly Chapter[]): string {
   const before = open.slice(0, open.indexOf(chapter));
-  const isMixed = before.some(({ story, names }) => story && names.join() !== chapter.names.join());
-  return isMixed && chapter.names.length === 1 && before.at(-1)?.entries.length === 0;
+  const isNew = before.findLast((one) => one.story)?.names.join() !== chapter.names.join();
+  const isNamed = isNew && chapter.names.length === 1 && before.at(-1)?.kind !== 'action';
+  const plain = stepLabels(story.step, []).at(-1) ?? '';
+  return isNamed ? namedLabel(plain, chapter.names) : plain;
 }
 
 function emptyChapter(kind: Chapter['kind'], story: BeatStory | null, from: Micros): Chapter {
