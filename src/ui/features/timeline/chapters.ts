@@ -5,6 +5,7 @@
 import type { Beat, BeatStory, ChapterStep } from '../../../protocol/beat.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { jointsOf, namesOf, storyIdOf } from '../../../protocol/joint-beats.ts';
+import { namedLabel, stepLabels } from './chapter-text.ts';
 import type { ActionEntry } from './use-actions.ts';
 
 export interface Chapter {
@@ -111,12 +112,14 @@ export function chaptersOf(
   ];
   const weigh = (chapter: Chapter): number => {
     if (open.length > 1 && chapter.entries.length > 0) return chapter.kind === 'gap' ? GAP_WEIGHTS.least / 2 : 0;
+    if (chapter.story && chapter.names.length > 0)
+      return (textWidth(leastLabelOf(chapter, chapter.story, open)) + WIDTHS.padding / 2) / WIDTHS.leastStep;
     return focus.isStuck && chapter === open.at(-1) ? GAP_WEIGHTS.most : weightOf(chapter, focus);
   };
   // A narrow track has room for either the steps or the names.
   const isCramped = open.length > 1 && roomBeside(shown(from, to)) < WIDTHS.leastStep * sum(open.map(weigh));
   const prefersNames = entries.length > (width < WIDTHS.leastStory ? 1 : 2);
-  if (isCramped && focus.isOver && prefersNames) open = named.slice(from, to + 1);
+  if (isCramped && focus.isOver && prefersNames && from === to) open = [named[from]!];
   else if (isCramped || entries.length === 1)
     for (const one of [named[0]!, ...open]) if (one.kind === 'action') one.kind = 'gap';
 
@@ -142,6 +145,18 @@ function openEntries(entries: readonly ActionEntry[], beats: readonly Beat[], fo
   const own = entries.flatMap((entry, index) => (index === current || entry.joint === joint ? index : []));
   const steps = sum(own.map((index) => entries[index]!.chapters.length));
   return steps * WIDTHS.leastStep <= width ? [own[0]!, own.at(-1)!] : [current, current];
+}
+
+/**
+ * Returns the label that a step of a joint story gets room for. The steps are many, so it is the shortest one, with a name only where the
+ * subject changes. An action's own name serves for the step after it, and several names are left to the tooltip.
+ */
+function leastLabelOf(chapter: Chapter, story: BeatStory, open: readonly Chapter[]): string {
+  const before = open.slice(0, open.indexOf(chapter));
+  const isNew = before.findLast((one) => one.story)?.names.join() !== chapter.names.join();
+  const isNamed = isNew && chapter.names.length === 1 && before.at(-1)?.kind !== 'action';
+  const plain = stepLabels(story.step, []).at(-1) ?? '';
+  return isNamed ? namedLabel(plain, chapter.names) : plain;
 }
 
 function emptyChapter(kind: Chapter['kind'], story: BeatStory | null, from: Micros): Chapter {
