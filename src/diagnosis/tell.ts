@@ -8,6 +8,7 @@
 import type { EventId } from '../protocol/events.ts';
 import type { RequestCount, StoryView } from '../protocol/story.ts';
 import { isAfter, SECOND, toSeconds } from './facts/history/event-ref.ts';
+import { disconnectedManager } from './facts/situation/absent-nodes.ts';
 import type { Situation } from './facts/situation/situation.ts';
 import { harmOf } from './find.ts';
 import { CLUSTER, type Entry, type Found, isEntry } from './findings/rule.ts';
@@ -102,14 +103,14 @@ function byUrgency(a: Outline, b: Outline): number {
 function holds(
   story: Outline & Ended,
   group: readonly Telling[],
-  { now, history, isWatched }: Situation,
+  { now, history, isWatched, reach }: Situation,
   found: Found,
 ): boolean {
   const age = now - (story.toldAt ?? story.ended.at);
   if (isAfter(history.lastInput, story.ended) || (isWatched && !story.stuck && age > WATCHED_RECAP)) return false;
   // Only the quorum's own recap is true of a swarm that cannot react.
   if (story.outcome.is === 'quorum') return true;
-  if (found.standstill) return false;
+  if (found.standstill || (story.outcome.is === 'nodes' && disconnectedManager(reach))) return false;
   // The failed requests of any part are told below the recap.
   const own = [
     ...findingsOf([story], found),

@@ -192,7 +192,11 @@ function causeOf({ run, port, target: service }: FailedCall, situation: Situatio
   if (drop === 'port not published')
     return (
       empty ??
-      (isEmpty ? (found.get(service.id, 'crash-loop', 'unhealthy') ?? afterLoss(service, situation, found)) : undefined)
+      (isEmpty
+        ? (found.get(service.id, 'crash-loop', 'unhealthy') ??
+          afterLoss(service, situation, found) ??
+          lostHost(service, situation, found))
+        : undefined)
     );
   // A name resolves as long as one task runs.
   const isUnknown = (drop ?? run.reason) === 'name not found' && !isEmpty;

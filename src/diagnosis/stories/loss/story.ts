@@ -4,7 +4,7 @@
  */
 
 import type { Micros } from '../../../protocol/events.ts';
-import type { StoryOutcome, StoryStep } from '../../../protocol/story.ts';
+import type { StoryAction, StoryOutcome, StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../../facts/history/event-ref.ts';
 import type { Leadership } from '../../facts/history/raft-history.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';

@@ -33,10 +33,22 @@ function unansweredServices(situation: Situation): Unanswered[] {
     ({ to, succeeded }) => to?.kind === 'service' && succeeded > 0,
   );
   const isCalled = ({ id }: Workload): boolean => connections.some(({ to, from }) => to?.id === id && from?.id !== id);
-  const pending = new Set([
-    ...connections.filter(({ from }) => !from),
-    ...connections.filter(({ from }) => from && !isCalled(from) && !outageOf(from.id, situation)),
-  ]);
+  const ofClients = unansweredFrom(
+    connections.filter(({ from }) => !from),
+    connections,
+    situation,
+  );
+  if (ofClients.length > 0) return ofClients;
+  const ofWorkers = connections.filter(({ from }) => from && !isCalled(from) && !outageOf(from.id, situation));
+  return unansweredFrom(ofWorkers, connections, situation);
+}
+
+function unansweredFrom(
+  first: readonly ConnectionView[],
+  connections: readonly ConnectionView[],
+  situation: Situation,
+): Unanswered[] {
+  const pending = new Set(first);
   const unanswered = new Map<string, Unanswered>();
   for (const connection of pending) {
     const service = connection.to!;

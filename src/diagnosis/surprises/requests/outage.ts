@@ -52,11 +52,20 @@ export function outageOf(serviceId: string, situation: Situation): Outage | null
 export const containerOf = ({ id, node }: TaskRecord, { machineNamed }: Situation): ContainerView | undefined =>
   machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
 
+type LostNode = Pick<AbsentNode, 'name' | 'machine' | 'outage'> & { since: EventRef };
+
 /** Returns the task's node if a fault has taken it away while the task ran. */
-export function lostNodeOf(task: TaskRecord, { absent }: Situation): (AbsentNode & { since: EventRef }) | undefined {
-  const node = absent.find(({ id, outage }) => id === task.nodeId && outage !== null);
+export function lostNodeOf(task: TaskRecord, situation: Situation): LostNode | undefined {
+  const node =
+    situation.absent.find(({ id, outage }) => id === task.nodeId && outage !== null) ?? unplugged(task, situation);
   const since = node?.since;
   return since && !isAfter(since, earliest([task.exited, task.ended]) ?? since) ? { ...node, since } : undefined;
+}
+
+/** The only manager of a swarm is not absent without its cable, but no request reaches it. */
+function unplugged({ node: name }: TaskRecord, { history, machineNamed }: Situation): LostNode | undefined {
+  const since = history.nodes.machines.get(name ?? '')?.conditions.cable;
+  return name && since ? { name, machine: machineNamed(name), outage: 'cable', since } : undefined;
 }
 
 export function canAnswer(task: TaskRecord, situation: Situation): boolean {
@@ -74,5 +83,5 @@ function endOf(task: TaskRecord, situation: Situation): Outage {
   return { is: 'no-task', tasks, since: task.exited ?? task.ended ?? halted ?? task.running! };
 }
 
-const isIsolated = ({ outage, machine }: AbsentNode): boolean =>
+const isIsolated = ({ outage, machine }: LostNode): boolean =>
   machine?.power === true && (outage === 'partition' || outage === 'cable');

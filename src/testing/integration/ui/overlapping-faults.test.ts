@@ -25,7 +25,7 @@ function isUnresolved(subject, snapshot) {
 function isCovered(subject, caption, { findings }) {
   const text = [caption.lead, caption.rest, caption.remark].join(' ');
   if (new RegExp(`\\b${subject}\\b|\\d+ (nodes|services|more)`).test(text)) return true;
-  const own = findings.filter((one) => one.subject.name === subject);
+  const own = findings.filter((one) => one.subject.name === subject || one.figures.disconnected === subject);
   if (showsCount(findings, caption.told, Boolean(caption.why)) && own.length > 0) return true;
   // The story of a lost quorum speaks of the managers as a whole, and of what that means for every task.
   return Boolean(caption.story?.steps.includes('quorum-lost')) && own.every(({ id }) => caption.told.includes(id));

@@ -51,7 +51,7 @@ function causeClaims({ cause, services }: RequestsSurprise, { truth, trace }: Ob
   const serving = (hosts?: readonly string[]): Container[] =>
     services
       .flatMap((name) => containersOf(name, truth, hosts))
-      .filter(({ health }) => !health || health.status === 'healthy');
+      .filter(({ health }) => health?.status !== 'starting' && health?.status !== 'unhealthy');
   const others = (nodes: readonly string[]): string[] =>
     truth.machines.map(({ name }) => name).filter((name) => !nodes.includes(name));
   switch (cause.is) {
