@@ -83,7 +83,8 @@ function noteBeside(story: StoryView, { findings = [] }: Moment): Finding | unde
     (one) => one.severity === 'problem' && !story.findings.includes(one.id) && !causeOf(one, findings),
   );
   const notes = findings.filter((one) => one.severity === 'note' && isOfStory(one, story));
-  if (isMoving(story)) return notes.find((one) => toldAs(one) === 'beside-story') ?? faults.find(({ isNew }) => isNew);
+  if (isMoving(story))
+    return notes.find((one) => toldAs(one) === 'beside-story') ?? faults.find((one) => isOfStory(one, story));
   const overlaps = (one: Finding): boolean =>
     one.since > beginningOf(story) - OVERLAP || (story.steps.includes('quorum-lost') && failsRequests(one, findings));
   return faults.find(overlaps) ?? notes.find((one) => toldAs(one) === 'beside-recap');

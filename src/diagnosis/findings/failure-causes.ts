@@ -40,7 +40,12 @@ export function explain(call: FailedCall, situation: Situation, found: Found): F
   const direct = causeOf(call, situation, found);
   if (direct !== null) return { run, cause: direct, isPassedOn: false };
   const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;
-  const cause = behind ?? blockedGossip(call, situation, found) ?? frozenCaller(call, situation, found) ?? null;
+  const cause =
+    behind ??
+    blockedGossip(call, situation, found) ??
+    frozenCaller(call, situation, found) ??
+    oldCaller(call, situation, found) ??
+    null;
   return { run, cause, isPassedOn: behind !== undefined };
 }
 
@@ -306,6 +311,10 @@ function frozenCaller(
   );
   return found.absenceOf(frozen?.id);
 }
+
+/** Returns the absence of the node from which all the requests were sent. Its containers have been replaced, and run on unseen. */
+const oldCaller = ({ run, caller }: FailedCall, { machineNamed }: Situation, found: Found): Entry | undefined =>
+  caller && found.get(machineNamed(run.via ?? '')?.nodeId, 'node-down');
 
 /** Gossip finds a way around a single cut link. Behind a firewall or a partition, a node does not learn the names and tasks of a service that it could otherwise reach. */
 function blockedGossip(

@@ -22,7 +22,7 @@ testSentences([
   ),
   voting(
     'the worker keeps its connection to a dead host',
-    ['!power-off node4', 'wait 40'],
+    ['!power-off node4', 'wait 25'],
     /^.* New votes are not counted, because worker still waits for the old redis\.1 on node4/,
   ),
   voting(
@@ -36,17 +36,12 @@ testSentences([
     /^.* because redis\.1 is paused/,
   ),
   voting('a store is cut off', ['!cable-cut node4', 'wait 9'], /^.* because redis\.1 is cut off on node4/),
-  voting(
-    'one of two replicas dies',
-    ['!power-off node5', 'wait 30'],
-    /^The swarm has recovered/,
-    /does not answer|Voting fails/,
-  ),
+  voting('one of two replicas dies', ['!power-off node5', 'wait 30'], /^The swarm has recovered/, /does not answer/),
   {
     name: 'the services behind a dead gateway are not blamed, and no manager is needed',
     start: 'microservices',
     moves: [...VISITORS, '!power-off node2', 'wait 45', '!power-off node1', 'wait 20'],
-    says: /^With no manager at work.* Visits fail, because demo_api-gateway\.1 and demo_viz\.1 were on node1\.$/m,
+    says: /^.*the quorum is lost\. Visits fail, because demo_api-gateway\.1 and demo_viz\.1 were on node1\.$/m,
   },
   {
     name: 'without a quorum, the other nodes keep answering',

@@ -95,5 +95,9 @@ function affectedVisits(unanswered: readonly Unanswered[], { snapshot }: Situati
   const visits = (snapshot.visitors?.applications ?? []).flatMap(({ visits, isPlain }) =>
     visits.filter(({ service }) => reaches(service)).map((visit) => ({ ...visit, isPlain })),
   );
-  return visits.some(({ state }) => state === 'fails') ? visits.map(({ name, isPlain }) => ({ name, isPlain })) : [];
+  // Behind a partition, the callers on the same side are still answered.
+  const failing = unanswered[0]!.is === 'cut-off' ? ['fails', 'unreliable'] : ['fails'];
+  return visits.some(({ state }) => failing.includes(state))
+    ? visits.map(({ name, isPlain }) => ({ name, isPlain }))
+    : [];
 }

@@ -20,7 +20,7 @@ testSentences([
   },
   {
     name: 'a frozen node runs no copy',
-    moves: ['!pause node4', 'wait 40'],
+    moves: ['!daemon-pause node4', 'wait 40'],
     says: /^The swarm carries on/,
     never: /twice/,
   },

@@ -38,7 +38,8 @@ function effectClaims({ effect, services, visits, since }: RequestsSurprise, { t
     .filter((one) => visits.some(({ name }) => name === one.name));
   const hasFailed = truth.connections.some(({ lastFailure }) => lastFailure && lastFailure.at >= since);
   return {
-    'one of its visits fails': visits.length === 0 || states.some(({ state }) => state === 'fails'),
+    'one of its visits fails':
+      visits.length === 0 || states.some(({ state }) => state === 'fails' || state === 'unreliable'),
     'requests have failed since': effect !== 'some' || hasFailed,
     'its services have been called':
       effect !== 'all' || services.every((name) => truth.connections.some(({ to }) => to?.name === name)),
