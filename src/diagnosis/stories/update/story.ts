@@ -58,7 +58,7 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
   return {
     trigger: update,
     action: update,
-    actions: [{ kind: isManualRollback || state.startsWith('rollback') ? 'rollback' : 'update', name: row.name }],
+    actions: [{ kind: state.startsWith('rollback') ? 'rollback' : 'update', name: row.name }],
     isResumed: wasHeldUp(record, update, situation),
     steps,
     findings,

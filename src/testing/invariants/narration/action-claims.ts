@@ -24,6 +24,7 @@ const isBack: Evidence = (name, { state }, { truth }) => {
 
 const wasStored: Evidence = (name, { startedAt }, { trace }) =>
   trace.has(startedAt, 'service.created', ({ data }) => data.name === name) ||
+  trace.has(startedAt, 'service.rolled-back', ({ data }) => data.name === name) ||
   trace.has(startedAt, 'service.updated', ({ data }) => data.name === name);
 
 /** The status is committed after the leader's decision, so a part that is open may still have the previous one. */
