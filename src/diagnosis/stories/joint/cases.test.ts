@@ -81,7 +81,7 @@ test.each([
   {
     name: 'the leader fails during an update',
     before: [UPDATE, 'wait 2', '!power-off node1'],
-    headline: /^web (is being|was) updated, and node1 is powered off\./,
+    headline: /^(The update of web waits|web (is being|was) updated), and node1 is powered off\./,
     recap: /^web was updated, and the swarm has recovered from losing node1\./,
   },
   {

@@ -19,6 +19,8 @@ export type ClauseKind =
   | 'joined'
   | 'promoted'
   | 'demoted'
+  | 'update-waits'
+  | 'waits'
   | 'held-up'
   | 'changed';
 
@@ -106,6 +108,10 @@ export function clauseText(kind: ClauseKind, subjects: readonly string[]): strin
       return plural(count, { one: `${names} is being demoted`, other: `${names} are being demoted` });
     case 'demoted':
       return plural(count, { one: `${names} was demoted`, other: `${names} were demoted` });
+    case 'update-waits':
+      return plural(count, { one: `the update of ${names} waits`, other: `the updates of ${names} wait` });
+    case 'waits':
+      return plural(count, { one: `the change to ${names} waits`, other: `the changes to ${names} wait` });
     case 'held-up':
       return plural(count, { one: `the change to ${names} is stuck`, other: `the changes to ${names} are stuck` });
     case 'changed':

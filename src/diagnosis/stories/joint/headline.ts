@@ -1,11 +1,11 @@
-/** The headline of a joint story names or counts everything that it concerns. It changes only when an action begins or ends. */
+/** The headline of a joint story names or counts everything that it concerns. It changes only when an action begins, has to wait or ends. */
 import { plural, t } from '@lingui/core/macro';
 import { type ActionKind, type StoryAction, type StoryPart, subjectsOf } from '../../../protocol/story.ts';
 import { listed, listOf } from '../../words/wording.ts';
 import { type ClauseKind, clauseText } from './clauses.ts';
 
 const MOST_CLAUSES = 3;
-const MOST_WORDS = 15;
+const MOST_WORDS = 14;
 const MOST_NAMES = 4;
 
 /** The clauses for a change of a service that has ended, and for one that another story has taken over. */
@@ -30,18 +30,22 @@ export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): strin
       const clause = (afterLoss && isMissed(part, name) && afterLoss) || clauseOf(kind, part, isRecap);
       subjects.set(clause, (subjects.get(clause) ?? new Set<string>()).add(name));
     }
-  // The lost quorum comes last, because it follows from the others.
-  const clauses = [...subjects]
-    .sort(([a], [b]) => Number(a === 'no-quorum') - Number(b === 'no-quorum'))
-    .map(([kind, names]) => clauseText(kind, [...names]));
   const actions = parts.flatMap((part) => part.actions);
-  const sentence = clauses.length <= MOST_CLAUSES && sentenceOf(clauses, subjectsOf(actions));
-  return sentence && sentence.split(' ').length <= MOST_WORDS ? sentence : summaryOf(actions);
+  const hasLostQuorum = subjects.delete('no-quorum');
+  const clauses = [...subjects].map(([kind, names]) => clauseText(kind, [...names]));
+  // The lost quorum follows from the other clauses. It comes last, and is the first to give way.
+  const versions = hasLostQuorum ? [[...clauses, clauseText('no-quorum', [])], clauses] : [clauses];
+  return (
+    versions
+      .filter((version) => version.length <= MOST_CLAUSES)
+      .map((version) => sentenceOf(version, subjectsOf(actions)))
+      .find((sentence) => sentence.split(' ').length <= MOST_WORDS) ?? summaryOf(actions)
+  );
 }
 
-function clauseOf(kind: ActionKind, { state }: StoryPart, isRecap: boolean): ClauseKind {
-  if (state === 'open') return kind;
+function clauseOf(kind: ActionKind, { state, progress }: StoryPart, isRecap: boolean): ClauseKind {
   const ofService = OF_SERVICES[kind];
+  if (state === 'open') return !ofService || progress ? kind : kind === 'update' ? 'update-waits' : 'waits';
   if (ofService) return state === 'stuck' ? 'held-up' : ofService[state];
   return (state === 'done' && (OF_MEMBERS[kind] ?? (isRecap && IN_RECAP[kind]))) || kind;
 }
