@@ -37,7 +37,7 @@ export function describeStory(story: StoryView): CaptionText & { isJoint: boolea
   if (!parts) return { ...own, isJoint: false };
   if (phase.is !== 'recap') return { ...say(headlineOf(parts, false), stepText(phase, own)), isJoint: true };
   if (coversAll(phase.outcome, parts)) return { ...own, isJoint: true };
-  const result = phase.outcome.is === 'quorum' ? own.lead : resultText(parts);
+  const result = phase.outcome.is === 'quorum' ? own.rest : resultText(parts);
   return { ...say(headlineOf(parts, true), result), isJoint: true };
 }
 

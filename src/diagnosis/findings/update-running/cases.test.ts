@@ -11,7 +11,7 @@ testSentences([
       'wait 60',
     ],
     says: /The update of web waits for a leader/,
-    never: /being updated/,
+    never: /being updated(?!, and node2 is powered off)/,
   },
   {
     name: 'an update that changes the port is stuck',

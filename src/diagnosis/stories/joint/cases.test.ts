@@ -125,6 +125,12 @@ test('two managers that take the quorum with them are named in each step', async
   expect(reader.caption).toMatch(/^node2 and node3 are powered off, and the quorum is lost\./);
 });
 
+test('more actions than a headline has room for are counted', async () => {
+  const moves = ['!power-off node4', '!cable-cut node5', drain('node2'), UPDATE, docker('service scale -d api=6')];
+  const reader = await read(...API, ...moves);
+  expect(captionOf(reader)).toMatch(/^Several changes have affected 3 nodes and 2 services\./);
+});
+
 test('an action that had ended before the next one began is not part of its story', async () => {
   const reader = await read('!power-off node4', 'wait 60', '!power-off node5', 'wait 5');
   expect(reader.verdict.story?.parts).toBeUndefined();

@@ -31,16 +31,13 @@ export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): strin
       subjects.set(clause, (subjects.get(clause) ?? new Set<string>()).add(name));
     }
   const actions = parts.flatMap((part) => part.actions);
-  const hasLostQuorum = subjects.delete('no-quorum');
-  const clauses = [...subjects].map(([kind, names]) => clauseText(kind, [...names]));
-  // The lost quorum follows from the other clauses. It comes last, and is the first to give way.
-  const versions = hasLostQuorum ? [[...clauses, clauseText('no-quorum', [])], clauses] : [clauses];
-  return (
-    versions
-      .filter((version) => version.length <= MOST_CLAUSES)
-      .map((version) => sentenceOf(version, subjectsOf(actions)))
-      .find((sentence) => sentence.split(' ').length <= MOST_WORDS) ?? summaryOf(actions)
-  );
+  const names = subjectsOf(actions);
+  // The lost quorum follows from the other clauses, so it comes last.
+  const consequence = subjects.delete('no-quorum') ? [clauseText('no-quorum', [])] : [];
+  const clauses = [...[...subjects].map(([kind, own]) => clauseText(kind, [...own])), ...consequence];
+  const sentence = sentenceOf(clauses, names);
+  const isBrief = clauses.length <= MOST_CLAUSES && sentence.split(' ').length <= MOST_WORDS;
+  return isBrief ? sentence : sentenceOf([summaryOf(actions), ...consequence], names);
 }
 
 function clauseOf(kind: ActionKind, { state, progress }: StoryPart, isRecap: boolean): ClauseKind {
@@ -73,7 +70,7 @@ function sentenceOf(clauses: readonly string[], names: readonly string[]): strin
 function summaryOf(actions: readonly StoryAction[]): string {
   const names = subjectsOf(actions);
   const subjects = names.length <= MOST_NAMES ? listOf(names) : countsOf(actions);
-  return t`Several changes have affected ${subjects}.`;
+  return t`several changes have affected ${subjects}`;
 }
 
 function countsOf(actions: readonly StoryAction[]): string {
