@@ -184,7 +184,7 @@ testSentences([
     name: 'one task of a new service was placed on a dead node',
     moves: ['!power-off node4', docker('service create -d --name w2 --replicas 5 nginx'), 'wait 14.2'],
     phase: { placements: [{ task: expect.stringMatching(/^w2\./) }, { task: 'web.5' }] },
-    says: /^node4 is powered off, and w2 is being deployed\. The scheduler places/,
+    says: /^node4 is powered off, and the change to w2 waits\. The scheduler places/,
   },
   {
     name: 'a node fails with the only task of a job',
@@ -254,7 +254,7 @@ testSentences([
     name: 'a scale-up gives way to the loss of a node that had one of its tasks',
     moves: ['!power-off node4', 'wait 2', docker('service scale -d web=12'), 'wait 14'],
     phase: { placements: [{ task: 'web.5' }, { task: 'web.9' }] },
-    says: /^node4 is powered off, and web is being scaled\. The scheduler places/,
+    says: /^node4 is powered off, and the change to web waits\. The scheduler places/,
   },
   {
     name: 'a long restart delay holds up only one of two replacements',
