@@ -81,7 +81,7 @@ test.each([
   {
     name: 'the leader fails during an update',
     before: [UPDATE, 'wait 2', '!power-off node1'],
-    headline: /^web (is being|was) updated, and node1 is powered off\./,
+    headline: /^(The update of web waits|web (is being|was) updated), and node1 is powered off\./,
     recap: /^web was updated, and the swarm has recovered from losing node1\./,
   },
   {
@@ -123,6 +123,12 @@ test('a kill stays in the headline after its replacement is lost too', async () 
 test('two managers that take the quorum with them are named in each step', async () => {
   const reader = await read('!power-off node2', 'wait 5', '!power-off node3', 'wait 6');
   expect(reader.caption).toMatch(/^node2 and node3 are powered off, and the quorum is lost\./);
+});
+
+test('more actions than a headline has room for are counted', async () => {
+  const moves = ['!power-off node4', '!cable-cut node5', drain('node2'), UPDATE, docker('service scale -d api=6')];
+  const reader = await read(...API, ...moves);
+  expect(captionOf(reader)).toMatch(/^Several changes have affected 3 nodes and 2 services\./);
 });
 
 test('an action that had ended before the next one began is not part of its story', async () => {

@@ -1,11 +1,11 @@
-/** The headline of a joint story names or counts everything that it concerns. It changes only when an action begins or ends. */
+/** The headline of a joint story names or counts everything that it concerns. It changes only when an action begins, has to wait or ends. */
 import { plural, t } from '@lingui/core/macro';
 import { type ActionKind, type StoryAction, type StoryPart, subjectsOf } from '../../../protocol/story.ts';
 import { listed, listOf } from '../../words/wording.ts';
 import { type ClauseKind, clauseText } from './clauses.ts';
 
 const MOST_CLAUSES = 3;
-const MOST_WORDS = 15;
+const MOST_WORDS = 14;
 const MOST_NAMES = 4;
 
 /** The clauses for a change of a service that has ended, and for one that another story has taken over. */
@@ -30,18 +30,19 @@ export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): strin
       const clause = (afterLoss && isMissed(part, name) && afterLoss) || clauseOf(kind, part, isRecap);
       subjects.set(clause, (subjects.get(clause) ?? new Set<string>()).add(name));
     }
-  // The lost quorum comes last, because it follows from the others.
-  const clauses = [...subjects]
-    .sort(([a], [b]) => Number(a === 'no-quorum') - Number(b === 'no-quorum'))
-    .map(([kind, names]) => clauseText(kind, [...names]));
   const actions = parts.flatMap((part) => part.actions);
-  const sentence = clauses.length <= MOST_CLAUSES && sentenceOf(clauses, subjectsOf(actions));
-  return sentence && sentence.split(' ').length <= MOST_WORDS ? sentence : summaryOf(actions);
+  const names = subjectsOf(actions);
+  // The lost quorum follows from the other clauses, so it comes last.
+  const consequence = subjects.delete('no-quorum') ? [clauseText('no-quorum', [])] : [];
+  const clauses = [...[...subjects].map(([kind, own]) => clauseText(kind, [...own])), ...consequence];
+  const sentence = sentenceOf(clauses, names);
+  const isBrief = clauses.length <= MOST_CLAUSES && sentence.split(' ').length <= MOST_WORDS;
+  return isBrief ? sentence : sentenceOf([summaryOf(actions), ...consequence], names);
 }
 
-function clauseOf(kind: ActionKind, { state }: StoryPart, isRecap: boolean): ClauseKind {
-  if (state === 'open') return kind;
+function clauseOf(kind: ActionKind, { state, progress }: StoryPart, isRecap: boolean): ClauseKind {
   const ofService = OF_SERVICES[kind];
+  if (state === 'open') return !ofService || progress ? kind : kind === 'update' ? 'update-waits' : 'waits';
   if (ofService) return state === 'stuck' ? 'held-up' : ofService[state];
   return (state === 'done' && (OF_MEMBERS[kind] ?? (isRecap && IN_RECAP[kind]))) || kind;
 }
@@ -69,7 +70,7 @@ function sentenceOf(clauses: readonly string[], names: readonly string[]): strin
 function summaryOf(actions: readonly StoryAction[]): string {
   const names = subjectsOf(actions);
   const subjects = names.length <= MOST_NAMES ? listOf(names) : countsOf(actions);
-  return t`Several changes have affected ${subjects}.`;
+  return t`several changes have affected ${subjects}`;
 }
 
 function countsOf(actions: readonly StoryAction[]): string {
