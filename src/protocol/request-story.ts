@@ -19,6 +19,9 @@ export const LOOP_FROM = 3;
 /** Requests with a longer pause between them are no loop. */
 export const LOOP_GAP: Micros = 2_500_000;
 
+/** The caption offers the user's latest request for this long. */
+export const TYPED_REQUEST_TIME: Micros = 45_000_000;
+
 /** Both sides of a TLS handshake. A server that speaks no TLS sends no certificate. */
 export interface Handshake {
   readonly hello: TlsHello;

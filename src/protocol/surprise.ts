@@ -21,7 +21,7 @@ interface Common {
 export type RequestsCause =
   /** All tasks of the services are on nodes that have failed or are cut off, or are paused. */
   | { readonly is: 'lost' | 'cut-off' | 'paused'; readonly tasks: readonly string[]; readonly nodes: readonly string[] }
-  | { readonly is: 'no-task' }
+  | { readonly is: 'no-task' | 'no-replicas' }
   /** The service's connection to `target` has been silent since that task's node went away. */
   | { readonly is: 'hung'; readonly target: string; readonly node: string }
   /** The services have working tasks, but some requests go through these absent nodes. `isOnly`: no others fail. */

@@ -6,6 +6,7 @@ import { beginningOf, type StoryView } from '../../protocol/story.ts';
 import type { Surprise } from '../../protocol/surprise.ts';
 import { TRAITS, toldAs } from '../findings/finding-traits.ts';
 import { causeOf, effectsOf } from '../findings/relations.ts';
+import { kindOf } from '../surprises/kinds.ts';
 import { type Candidate, isMoving, isOfStory, SOURCES } from './candidates.ts';
 import type { Moment, Topic } from './moment.ts';
 import { TIERS, type Tier } from './tiers.ts';
@@ -28,25 +29,22 @@ const NOTHING: Candidate = { tier: 'summary', since: 0, topic: { is: 'nothing' }
 
 export function chooseCaption(moment: Moment): CaptionChoice {
   const { tier, topic, takesSurprise } = bestOf(candidatesOf(moment));
-  const isOfCluster = topic.is === 'story' || (topic.is === 'finding' && (tier !== 'answer' || isMoving(moment.story)));
-  const story = (isOfCluster && moment.story) || null;
+  const { story = null, surprises = [] } = moment;
   return {
     tier,
     topic,
-    story,
+    story: ['story', 'finding'].includes(topic.is) ? story : null,
     told: toldBy(topic, moment),
-    surprise: takesSurprise ? moment.surprises?.find((one) => follows(one, topic, moment)) : undefined,
+    surprise: surprises.find((one) => takesSurprise && follows(one, topic, moment)),
     note: topic.is === 'story' ? noteBeside(topic.story, moment) : undefined,
     offer: offerOf(topic, moment),
   };
 }
 
-/** The recaps of a lesson's earlier steps have been dismissed, so a story is always news. */
+/** The recaps of a lesson's earlier steps have been dismissed, so whatever comes with a story is news. */
 function candidatesOf(moment: Moment): Candidate[] {
-  const begin = moment.stepBeganAt ?? -1;
-  const isNews = ({ since, topic }: Candidate): boolean =>
-    since >= begin || topic.is === 'story' || (topic.is === 'finding' && Boolean(moment.story));
-  return [...SOURCES.flatMap((source) => source(moment)).filter(isNews), NOTHING];
+  const begin = moment.story ? -1 : (moment.stepBeganAt ?? -1);
+  return [...SOURCES.flatMap((source) => source(moment)).filter(({ since }) => since >= begin), NOTHING];
 }
 
 function bestOf(candidates: readonly Candidate[]): Candidate & { takesSurprise: boolean } {
@@ -63,15 +61,15 @@ function toldBy(topic: Topic, { findings = [] }: Moment): string[] {
   return own.flatMap((one) => [one, causeOf(one, findings) ?? one, ...effectsOf(one, findings)]).map(({ id }) => id);
 }
 
-/** Returns true if the surprise may be the second line of this topic. Surprises arrive with the most important first. */
+/** Returns true if the surprise may be the second line of this topic. A note needs its own. */
 function follows(surprise: Surprise, topic: Topic, { story, lastAction }: Moment): boolean {
-  const effect = surprise.is === 'requests' ? surprise.effect : undefined;
-  // Two lines read as cause and effect, so only an outage joins a story that began after it.
-  if (topic.is === 'story')
-    return effect === 'all' || (surprise.since >= beginningOf(topic.story) && !(effect === 'some' && isMoving(story)));
-  const isPresent = effect !== undefined || surprise.is === 'running-tasks';
-  const isAboutCluster = topic.is === 'healthy' || (topic.is === 'finding' && toldAs(topic.finding) !== 'as-symptom');
-  return isAboutCluster && (isPresent || surprise.since >= (lastAction?.at ?? 0));
+  const kind = kindOf(surprise);
+  if (topic.is === 'story') {
+    const isOwn = surprise.since >= beginningOf(topic.story);
+    return { 'any-story': true, 'own-story': isOwn, 'own-recap': isOwn && !isMoving(story) }[kind.follows];
+  }
+  const isAboutCluster = topic.is === 'finding' ? topic.finding.severity !== 'note' : topic.is === 'healthy';
+  return isAboutCluster && (kind.isPresent || surprise.since >= (lastAction?.at ?? 0));
 }
 
 /** A fault that has no story of its own, such as a firewall's rule, overlaps a story that begins within this time. */
@@ -79,16 +77,22 @@ const OVERLAP: Micros = 15_000_000;
 
 /** A step makes room only for the user's latest fault. The recap of a lost quorum lasts, so it must not hide an older outage. */
 function noteBeside(story: StoryView, { findings = [] }: Moment): Finding | undefined {
-  const faults = findings.filter(
-    (one) => one.severity === 'problem' && !story.findings.includes(one.id) && !causeOf(one, findings),
+  const others = findings.filter(
+    ({ id, subject }) => !story.findings.includes(id) && !story.nodes.includes(subject.name),
   );
-  const notes = findings.filter((one) => one.severity === 'note' && isOfStory(one, story));
-  if (isMoving(story))
-    return notes.find((one) => toldAs(one) === 'beside-story') ?? faults.find((one) => isOfStory(one, story));
+  const faults = others.filter((one) => isFault(one, findings));
+  const told = isMoving(story) ? 'beside-story' : 'beside-recap';
+  const note = findings.find((one) => one.severity === 'note' && toldAs(one) === told && isOfStory(one, story));
   const overlaps = (one: Finding): boolean =>
-    one.since > beginningOf(story) - OVERLAP || (story.steps.includes('quorum-lost') && failsRequests(one, findings));
-  return faults.find(overlaps) ?? notes.find((one) => toldAs(one) === 'beside-recap');
+    isMoving(story)
+      ? isOfStory(one, story) && TRAITS[one.code].failure === null
+      : one.since > beginningOf(story) - OVERLAP ||
+        (story.steps.includes('quorum-lost') && failsRequests(one, findings));
+  return faults.find(overlaps) ?? note;
 }
+
+const isFault = (finding: Finding, findings: readonly Finding[]): boolean =>
+  finding.severity === 'problem' && TRAITS[finding.code].harm !== 'worked-around' && !causeOf(finding, findings);
 
 /** A loop that runs beside a story is not offered, so that the story keeps its control. */
 function offerOf(

@@ -26,7 +26,7 @@ testSentences([
       '!power-off node3',
       'wait 60',
     ],
-    says: /^.*no quorum.* requests to web/,
+    says: /^.*accepts no changes\. Client requests to web/,
   },
   {
     name: 'a plain container has failed',
@@ -79,7 +79,7 @@ testSentences([
   {
     name: 'requests that still fail come before the recap',
     moves: ['clients 2', docker('service scale -d web=0'), 'wait 60'],
-    says: /^web is scaled to 0 replicas\. Requests to web are failing/,
+    says: /^web was scaled.* Requests to web fail, because web has 0 replicas/,
   },
   {
     name: 'a cut link between services is repaired',

@@ -2,6 +2,7 @@
 import type { Surprise } from '../../protocol/surprise.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { CLUSTER, type Found } from '../findings/rule.ts';
+import { kindOf } from './kinds.ts';
 import { comparePlacement } from './placement/compare.ts';
 import { compareRequests } from './requests/compare.ts';
 import { compareRunningTasks } from './running-tasks/compare.ts';
@@ -14,14 +15,9 @@ const COMPARISONS: readonly ((situation: Situation, found: Found) => Surprise[])
   comparePlacement,
 ];
 
+/** Returns the most important first. */
 export function surprisesOf(situation: Situation, found: Found): Surprise[] {
   // With two swarms, the events of one would be read against the state of the other.
   if (situation.isWatched || found.get(CLUSTER.id, 'several-swarms', 'raft-held')) return [];
-  return COMPARISONS.flatMap((compare) => compare(situation, found)).sort((a, b) => rankOf(a) - rankOf(b));
+  return COMPARISONS.flatMap((compare) => compare(situation, found)).sort((a, b) => kindOf(a).rank - kindOf(b).rank);
 }
-
-/** The most important first. A task that runs twice comes before its data, which is not lost while the old copy runs. */
-const RANKS = ['all', 'running-tasks', 'stored-data', 'uncounted', 'some', 'placement'] as const;
-
-const rankOf = (surprise: Surprise): number =>
-  RANKS.indexOf(surprise.is === 'requests' ? surprise.effect : surprise.is);

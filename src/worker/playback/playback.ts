@@ -9,7 +9,7 @@ import type { AdvanceOptions } from '../../engine/cluster.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import { TRAFFIC_HORIZON, trafficScale } from '../../protocol/highlight.ts';
-import { storyRate, type TypedRequest } from '../../protocol/request-story.ts';
+import { storyRate, TYPED_REQUEST_TIME, type TypedRequest } from '../../protocol/request-story.ts';
 import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
 import type { UndoState } from '../../protocol/undo.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
@@ -70,9 +70,6 @@ const CLOCK_TOLERANCE_MS = 500;
 
 /** The most events sent for a branch. */
 const MAX_BRANCH_EVENTS = 20_000;
-
-/** The caption offers the user's request for this long. */
-const TYPED_REQUEST_TIME: Micros = 45_000_000;
 
 /** The rate of virtual time during a followed request. Pages divide by it. */
 const STANDSTILL = 1e-9;

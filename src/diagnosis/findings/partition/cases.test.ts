@@ -52,7 +52,7 @@ testSentences([
     name: 'a swarm of one node is disconnected',
     start: '1+0',
     moves: [...WEB, '!cable-cut node1', 'wait 20'],
-    says: /^node1 is disconnected\..*Requests to web are failing/,
+    says: /^node1 is disconnected\. Requests to web fail, because every task of web is cut off/,
   },
   {
     name: 'a restarted manager is ahead in its term behind a link that stays cut',

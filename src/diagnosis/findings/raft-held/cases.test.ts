@@ -6,7 +6,7 @@ testSentences([
   {
     name: 'a hold is not blamed on the network, and no timer is awaited',
     moves: LEADERLESS,
-    says: /^You are holding the Raft messages/,
+    says: /^Raft messages are held.*\nYou are holding the Raft messages/,
     never: /timer|2377|elections fail/,
   },
   {

@@ -41,9 +41,9 @@ testSentences([
     says: /^The tasks of db are separate servers on one data folder/,
   },
   {
-    name: 'visitors miss the posts of a database that is scaled on one node',
+    name: 'visitors use a database that is scaled on one node',
     start: 'blog',
     moves: ['visitors 4', 'wait 20', docker('service scale -d blogstack_db=3'), 'wait 20'],
-    says: /^.*on one data folder\. They can overwrite.*posts/,
+    says: /^.*on one data folder\. They can overwrite/,
   },
 ]);

@@ -2,14 +2,14 @@ import { DATABASE, docker, testSentences } from '../../../testing/fixtures/ui/se
 
 testSentences([
   {
-    name: 'the data is the headline after a loss',
+    name: 'the data is the second line after a loss',
     moves: [
       docker(`${DATABASE} --constraint node.role==worker postgres`),
       'wait 30',
       '!power-off {{host:db}}',
       'wait 75',
     ],
-    says: /^db\.1 now runs on node\d, but its data stayed/,
+    says: /^The swarm carries on without node\d\. db\.1 now runs on node\d, but its data stayed/,
   },
   {
     name: 'a constraint has moved a task away from its volume',

@@ -1,6 +1,6 @@
 import type { OwnTraits } from '../traits.ts';
 
 export const traits: OwnTraits = {
-  // In the simulator, the comparison of stored data says it.
-  told: ({ figures }) => ('isPresumed' in figures ? 'for-recap' : 'by-recap'),
+  // In the simulator, the comparison of stored data says more, if the volume has any of the user's.
+  told: ({ figures }) => ('isPresumed' in figures ? 'for-recap' : 'beside-recap'),
 };

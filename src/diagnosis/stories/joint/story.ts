@@ -37,7 +37,10 @@ function stepBeganAt({ since, pacing, action, trigger }: Outline & Moving, now: 
 
 /** Returns the story whose step began last, so that each step has its turn. A vote comes before all, and a resumed story after all. */
 export function currentIn(group: readonly Telling[], now: Micros): (Outline & Moving) | undefined {
-  const rank = ({ pacing, isResumed }: Outline & Moving): number => (pacing?.isVote ? 1 : isResumed ? -1 : 0);
+  // A vote is worth nothing once the quorum is lost.
+  const hasQuorum = !group.some(({ steps }) => steps.includes('quorum-lost'));
+  const rank = ({ pacing, isResumed }: Outline & Moving): number =>
+    pacing?.isVote && hasQuorum ? 1 : isResumed ? -1 : 0;
   return group
     .filter(isMoving)
     .sort((a, b) => rank(a) - rank(b) || stepBeganAt(a, now) - stepBeganAt(b, now))

@@ -28,18 +28,18 @@ testSentences([
     name: 'a node loses the last manager that it could reach',
     moves: ['!link-cut node4 node1', '!link-cut node4 node2', 'wait 60', '!power-off node3', 'wait 25'],
     phase: { outcome: { down: { seconds: expect.closeTo(14.5, -1) } } },
-    says: /^A partition has cut off node4\. Requests to web are failing/,
+    says: /^The swarm carries on without node3 and node4\. web\.5 runs twice/,
   },
   {
     name: 'a node is cut off while the leader drops its port',
     moves: ['!partition node4', '!port-close node1 2377/tcp', 'wait 1'],
-    says: /no working leader/,
+    says: /^A partition has cut off node4\. A firewall on node1 blocks port 2377/,
   },
   {
     name: 'tasks move twice behind a partition',
     moves: ['!partition node3 node1', 'wait 20.5'],
     phase: { placements: [{ task: 'web.2' }, { task: 'web.4' }] },
-    says: /^A partition has cut off node2, node4 and node5\. The scheduler places/,
+    says: /^A partition has cut off node2, node4 and node5\. web\.5 runs twice/,
   },
   {
     name: 'two nodes are powered off together',
@@ -50,7 +50,7 @@ testSentences([
     name: 'a silent node gets a second fault, and its first is repaired',
     moves: ['!daemon-pause node4', 'wait 10', '!cable-cut node4', 'wait 2', '!daemon-resume node4', 'wait 10'],
     phase: { outcome: { down: { seconds: 14 } } },
-    says: /^The swarm carries on without node4\. One old container/,
+    says: /^The swarm carries on without node4\. web\.5 runs twice/,
     never: /disconnected\. The leader does not know yet/,
   },
   {
@@ -100,7 +100,7 @@ testSentences([
   {
     name: 'workers that one fault has silenced share a recap',
     moves: ['clients 0', docker('node demote node2 node3'), 'wait 5', '!cable-cut node1', 'wait 30'],
-    says: /^The swarm carries on without (node\d, ){2}node\d and node\d/,
+    says: /^node1 is disconnected/,
   },
   {
     name: 'the election is told after a stray swarm has ended',
@@ -136,7 +136,7 @@ testSentences([
   },
   {
     name: 'a node that lost its disk has not left',
-    moves: [docker('service scale -d web=0'), 'wait 12', '!disk-lost node4 everything', 'wait 10'],
+    moves: ['clients 0', docker('service scale -d web=0'), 'wait 12', '!disk-lost node4 everything', 'wait 10'],
     says: /gives up on node4\. Missing heartbeats/,
     never: /A node that leaves/,
   },
@@ -149,7 +149,7 @@ testSentences([
   {
     name: 'a replacement is slow to commit',
     moves: ['!power-off node4', 'wait 13', '!disk-slow node2 5000', '!disk-slow node3 5000', 'wait 15'],
-    says: /No node has been assigned yet to replace web\.5\./,
+    says: /^node4 is marked Down\. The disk of node3 takes/,
   },
   {
     name: 'lost disk: it was the leader',
@@ -178,7 +178,7 @@ testSentences([
       '!power-off node4',
       'wait 18',
     ],
-    says: /^The swarm carries on without node4\.\n/,
+    says: /^The swarm carries on without node4\. Requests to web fail, because web has no running task/,
   },
   {
     name: 'one task of a new service was placed on a dead node',

@@ -4,7 +4,7 @@ testSentences([
   {
     name: 'the leader that has stepped down is named, with its reason',
     moves: ['!power-off node2', '!power-off node3', 'wait 18'],
-    says: /^The swarm has no leader: node1 lost its majority and stepped down\./,
+    says: /^.* The swarm has no leader: node1 lost its majority and stepped down\./,
   },
   {
     name: 'two managers have left',

@@ -76,7 +76,7 @@ testSentences([
   {
     name: 'a service is scaled to 0 while a disconnected node runs its task',
     moves: ['!cable-cut node4', 'wait 20', docker('service scale -d web=0'), 'wait 5'],
-    says: /^web is scaled to 0 replicas.*wants no tasks/s,
+    says: /^web was scaled.*because web has 0 replicas.*wants no tasks/s,
     phase: { outcome: { services: [{ from: 6, to: 0 }] } },
     finding: { code: 'scaled-to-zero' },
   },

@@ -321,7 +321,7 @@ testSentences([
       docker('service update -d --image student/blog-app:v2 blogstack_app'),
       'wait 42',
     ],
-    says: /Updating blogstack_app: 1 of 1 done/,
+    says: /blogstack_app is being updated/,
     never: /are replaced\.[\s\S]*0 of 1 done/,
   },
   {

@@ -15,20 +15,23 @@ export const updatePhases = {
     const { service, done, total } = phase;
     if (phase.isIdle)
       return say(t`The update of ${service} has not completed yet.`, t`No task is being replaced at the moment.`);
-    return say(t`Updating ${service}: ${done} of ${total} done.`, progressText(phase));
+    const keepsReason = Boolean(phase.unplaced || phase.awaitsUnplaced || phase.error);
+    return { ...say(t`Updating ${service}: ${done} of ${total} done.`, progressText(phase)), keepsReason };
   },
   monitoring: ({ service }) =>
     say(
       t`All tasks of ${service} are replaced.`,
       t`The leader watches them for failures before it completes the update.`,
     ),
-  'rolling-back': ({ service, awaitsUnplaced, ...failure }) =>
-    say(
+  'rolling-back': ({ service, awaitsUnplaced, ...failure }) => ({
+    ...say(
       t`${service} is rolling back its latest change.`,
       awaitsUnplaced
         ? unplacedWaitText()
         : newTaskFailure(failure) || t`Swarm replaces each task that differs from the restored settings.`,
     ),
+    keepsReason: Boolean(awaitsUnplaced),
+  }),
 } satisfies Partial<PhaseWords>;
 
 /** Says the most pressing thing: a hold-up, a failure, or else the current work. */

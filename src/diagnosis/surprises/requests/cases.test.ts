@@ -28,7 +28,7 @@ testSentences([
   voting(
     'the worker is scaled away',
     [docker('service scale -d worker=0'), 'wait 15'],
-    /^.* because no task of worker is running/,
+    /^.* because worker has 0 replicas/,
   ),
   voting(
     'a store is paused',
@@ -36,6 +36,11 @@ testSentences([
     /^.* because redis\.1 is paused/,
   ),
   voting('a store is cut off', ['!cable-cut node4', 'wait 9'], /^.* because redis\.1 is cut off on node4/),
+  voting(
+    'a firewall blocks every request to a store, while another story moves',
+    ['!port-close node4 4789/udp', 'wait 3', '!power-off node2', 'wait 12'],
+    /^.* Voting fails, because a firewall on node4 drops packets/,
+  ),
   voting('one of two replicas dies', ['!power-off node5', 'wait 30'], /^The swarm has recovered/, /does not answer/),
   {
     name: 'the services behind a dead gateway are not blamed, and no manager is needed',

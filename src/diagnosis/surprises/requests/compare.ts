@@ -3,15 +3,14 @@
  * the first service that cannot answer. A service that has never answered is no surprise, and overload has its own findings.
  */
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
-import type { NoticedVisit } from '../../../protocol/story.ts';
 import type { RequestsSurprise } from '../../../protocol/surprise.ts';
 import { latest } from '../../facts/history/event-ref.ts';
-import { chainFrom } from '../../facts/load/calls.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { RECENT } from '../../findings/failure-causes.ts';
 import type { Found } from '../../findings/rule.ts';
+import { affectedVisits } from './affected-visits.ts';
+import { failuresOnTheWay } from './failures-on-the-way.ts';
 import { causeOf, type Outage, outageOf, type Unanswered } from './outage.ts';
-import { partialFailures } from './partial-failures.ts';
 import { uncountedWrites } from './uncounted-writes.ts';
 
 export function compareRequests(situation: Situation, found: Found): RequestsSurprise[] {
@@ -24,7 +23,7 @@ export function compareRequests(situation: Situation, found: Found): RequestsSur
   );
   // An outage that the visitors have met comes first.
   outages.sort((a, b) => b.visits.length - a.visits.length);
-  return [...outages, ...uncountedWrites(situation), ...partialFailures(found)];
+  return [...outages, ...uncountedWrites(situation), ...failuresOnTheWay(situation, found)];
 }
 
 /** Returns the nearest to the clients first. A service behind one that cannot answer is not the reason why requests fail. */
@@ -33,28 +32,19 @@ function unansweredServices(situation: Situation): Unanswered[] {
     ({ to, succeeded }) => to?.kind === 'service' && succeeded > 0,
   );
   const isCalled = ({ id }: Workload): boolean => connections.some(({ to, from }) => to?.id === id && from?.id !== id);
-  const ofClients = unansweredFrom(
-    connections.filter(({ from }) => !from),
-    connections,
-    situation,
-  );
-  if (ofClients.length > 0) return ofClients;
-  const ofWorkers = connections.filter(({ from }) => from && !isCalled(from) && !outageOf(from.id, situation));
-  return unansweredFrom(ofWorkers, connections, situation);
-}
-
-function unansweredFrom(
-  first: readonly ConnectionView[],
-  connections: readonly ConnectionView[],
-  situation: Situation,
-): Unanswered[] {
-  const pending = new Set(first);
+  const pending = new Set([
+    ...connections.filter(({ from }) => !from),
+    ...connections.filter(({ from }) => from && !isCalled(from)),
+  ]);
   const unanswered = new Map<string, Unanswered>();
   for (const connection of pending) {
     const service = connection.to!;
     const outage = outageOf(service.id, situation);
-    if (!outage) for (const next of connections.filter(({ from }) => from?.id === service.id)) pending.add(next);
-    else if (isMissed(connection, outage, situation)) unanswered.set(service.id, { ...outage, service });
+    // A new task that is still starting may be waiting for a service behind it.
+    const isUsed = ({ from, lastFailure }: ConnectionView): boolean =>
+      from?.id === service.id && (!outage || (lastFailure?.at ?? 0) > outage.since.at + RECENT);
+    for (const next of connections.filter(isUsed)) pending.add(next);
+    if (outage && isMissed(connection, outage, situation)) unanswered.set(service.id, { ...outage, service });
   }
   return [...unanswered.values()];
 }
@@ -80,24 +70,11 @@ function surpriseOf(unanswered: readonly Unanswered[], situation: Situation): Re
     since: last.at,
     event: last.id,
     services: unanswered.map(({ service }) => service.name),
-    visits: affectedVisits(unanswered, situation),
-    cause: causeOf(unanswered),
+    visits: affectedVisits(
+      unanswered.map(({ service }) => service.id),
+      unanswered[0]!.is === 'cut-off',
+      situation,
+    ),
+    cause: causeOf(unanswered, situation),
   };
-}
-
-/** Returns the visits whose service calls one of these, once one of them keeps failing. They fail one after another. */
-function affectedVisits(unanswered: readonly Unanswered[], { snapshot }: Situation): NoticedVisit[] {
-  const reaches = (name: string): boolean => {
-    const entry = snapshot.network?.connections.find(({ from, to }) => !from && to?.name === name)?.to;
-    const chain = entry ? chainFrom(entry.id, snapshot) : [];
-    return unanswered.some(({ service }) => chain.includes(service.id));
-  };
-  const visits = (snapshot.visitors?.applications ?? []).flatMap(({ visits, isPlain }) =>
-    visits.filter(({ service }) => reaches(service)).map((visit) => ({ ...visit, isPlain })),
-  );
-  // Behind a partition, the callers on the same side are still answered.
-  const failing = unanswered[0]!.is === 'cut-off' ? ['fails', 'unreliable'] : ['fails'];
-  return visits.some(({ state }) => failing.includes(state))
-    ? visits.map(({ name, isPlain }) => ({ name, isPlain }))
-    : [];
 }

@@ -19,9 +19,10 @@ export interface Outage {
 export type Unanswered = Outage & { service: Workload };
 
 /** The outages must be of one kind. */
-export function causeOf(unanswered: readonly Unanswered[]): RequestsCause {
+export function causeOf(unanswered: readonly Unanswered[], situation: Situation): RequestsCause {
   const { is } = unanswered[0]!;
-  if (is === 'no-task') return { is };
+  const isScaledAway = ({ service }: Unanswered): boolean => situation.serviceWithId(service.id)?.desired === 0;
+  if (is === 'no-task') return { is: unanswered.every(isScaledAway) ? 'no-replicas' : is };
   const isSingle = unanswered.every(({ tasks }) => tasks.length === 1 && tasks[0]!.slotNumber > 0);
   return {
     is,

@@ -1,5 +1,5 @@
 import { plural, t } from '@lingui/core/macro';
-import type { RequestsSurprise } from '../../../protocol/surprise.ts';
+import type { RequestsCause, RequestsSurprise } from '../../../protocol/surprise.ts';
 import { itemNoun, visitSubject } from '../../words/visits.ts';
 import { listOf } from '../../words/wording.ts';
 
@@ -14,13 +14,19 @@ export function requestsText(surprise: RequestsSurprise): string {
 }
 
 /** Follows a headline that has given the cause. */
-export function resultText({ visits, services: names, effect, items = '' }: RequestsSurprise): string {
+export function resultText({ visits, services: names, effect, items = '', cause }: RequestsSurprise): string {
   const [services, writes] = [listOf(names), itemNoun(items)];
   if (effect === 'uncounted') return t`New ${writes} are not counted as a result.`;
   if (visits.length > 1) return t`Visits fail as a result.`;
   const visit = visits[0] && visitSubject(visits[0]);
-  return visit ? t`${visit} fails as a result.` : t`Requests to ${services} are failing as a result.`;
+  if (visit) return t`${visit} fails as a result.`;
+  return isSilent(cause)
+    ? plural(names.length, { one: `So ${services} does not answer.`, other: `So ${services} do not answer.` })
+    : t`Requests to ${services} are failing as a result.`;
 }
+
+/** Requests to such a service fail only when they time out, which they may not have yet. */
+const isSilent = ({ is }: RequestsCause): boolean => is === 'lost' || is === 'paused';
 
 function effectText({ effect, visits, services: names, items = '', cause }: RequestsSurprise): string {
   const [services, writes] = [listOf(names), itemNoun(items)];
@@ -28,7 +34,7 @@ function effectText({ effect, visits, services: names, items = '', cause }: Requ
   if (visits.length > 1) return t`Visits fail`;
   const visit = visits[0] && visitSubject(visits[0]);
   if (visit) return t`${visit} fails`;
-  if (effect === 'some' || cause.is === 'cut-off' || cause.is === 'no-task') return t`Requests to ${services} fail`;
+  if (!isSilent(cause)) return t`Requests to ${services} fail`;
   return plural(names.length, { one: `${services} does not answer`, other: `${services} do not answer` });
 }
 
@@ -58,7 +64,15 @@ function causeText({ cause, services: names, visits, effect }: RequestsSurprise)
         ? plural(count, { one: `because ${tasks} is paused`, other: `because ${tasks} are paused` })
         : t`because every task of ${services} is paused`;
     case 'no-task':
-      return t`because no task of ${services} is running`;
+      return plural(names.length, {
+        one: `because ${services} has no running task`,
+        other: `because ${services} have no running task`,
+      });
+    case 'no-replicas':
+      return plural(names.length, {
+        one: `because ${services} has 0 replicas`,
+        other: `because ${services} have 0 replicas`,
+      });
     case 'hung': {
       const { target, node } = cause;
       return t`because ${services} still waits for the old ${target} on ${node}`;
@@ -67,11 +81,11 @@ function causeText({ cause, services: names, visits, effect }: RequestsSurprise)
       return t`because some go through ${nodes}`;
     case 'firewall': {
       const { node } = cause;
-      return t`because the firewall of ${node} drops some of them`;
+      return t`because a firewall on ${node} drops packets`;
     }
     case 'partition':
-      return t`because some cannot cross the partition`;
+      return t`because packets cannot cross the partition`;
     case 'degraded-link':
-      return t`because some use a degraded link`;
+      return t`because a link is degraded`;
   }
 }

@@ -11,7 +11,7 @@ const cases = ['beginners', 'troubles', 'surprises'].flatMap((name) =>
 test.each(cases)('$id', async ({ start, page, files = {}, steps }) => {
   const reader = await CaptionReader.of(
     scenarioNamed(start ?? new URLSearchParams(page).get('start') ?? 'first-swarm'),
-    'clients 2',
+    page?.includes('visitors') ? 'visitors 2' : 'clients 2',
     'wait 1',
   );
   const { runner } = reader.player.sandbox;
@@ -21,9 +21,11 @@ test.each(cases)('$id', async ({ start, page, files = {}, steps }) => {
   }
   for (const step of steps) {
     if (step.wait) await reader.player.pass(step.wait);
-    else if (step.fault) await reader.play(`!${step.fault.join(' ')}`);
-    else if (step.caption) expect(reader.caption).toMatch(new RegExp(step.caption.expect, 'is'));
-    else {
+    else if (step.fault) await reader.play(`!${step.fault.flat().join(' ')}`);
+    else if (step.caption) {
+      expect(reader.caption).toMatch(new RegExp(step.caption.expect, 'is'));
+      if (step.caption.reject) expect(reader.caption).not.toMatch(new RegExp(step.caption.reject, 'is'));
+    } else {
       const { exit, screen } = await runner.run(step.on, step.run, 120, 60);
       if ('exit' in step) expect(exit).toBe(step.exit);
       if (step.reject) expect(screen.join('\n')).not.toMatch(new RegExp(step.reject, 'ms'));

@@ -209,7 +209,7 @@ test('a winner that loses its majority before its first commit is a leader that 
   const { world } = reader.player;
   while (world.snapshot().machines[1]!.raft!.role !== 'leader') world.advance(world.now + 200);
   await reader.play('!power-off node3', 'wait 6');
-  expect(reader.caption).toMatch(/^node2 still acts as leader/);
+  expect(reader.caption).toMatch(/the quorum is lost\. (?!node2 is the new leader)/);
   expect(workingQuorum(world.snapshot())!.staleLeader).toBe('node2');
 });
 
@@ -234,7 +234,7 @@ test('a waiting command does not deny the winner of an election', async () => {
   const hasWon = () => world.snapshot().machines.some(({ raft }) => raft?.role === 'leader');
   while (!hasWon()) world.advance(world.now + 1000);
   await reader.play('wait 0.0001');
-  expect(reader.caption).toMatch(/^node\d is the new leader(?!.*No leader has taken over)/);
+  expect(reader.caption).toMatch(/node\d is the new leader(?!.*No leader has taken over)/);
 });
 
 test('slots and counts follow the containers, and a task that never passed its check is in neither', async () => {

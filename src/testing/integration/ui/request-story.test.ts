@@ -200,7 +200,7 @@ describe('following', () => {
 test.each(['curl node3:82', 'curl web'])('after %s, a finding offers the request', async (command) => {
   const viewer = await example('first-swarm');
   await viewer.run(command);
-  expect(shareOf(viewer)).toBe('story typed');
+  expect(shareOf(viewer)).toBe('finding typed');
 });
 
 test('a loop gets its spread, and never takes the caption from an election', async () => {

@@ -75,7 +75,7 @@ test.each([
     name: 'a worker that fails without a quorum',
     moves: ['!power-off node2', '!power-off node3', 'wait 35', '!power-off node4', 'wait 5'],
     told: [
-      /node4 are powered off, and the quorum is lost\. .*nobody reacts/,
+      /node4 are powered off, and the quorum is lost\. web\.5 has died on node4, and only a leader/,
       /^The swarm has no quorum.* Managers in contact: 1 of 3/,
     ],
     never: /Without node4|leader does not know/,
@@ -95,7 +95,7 @@ test.each([
     moves: ['!partition node1', 'wait 70', '!links-mend node1', 'wait 90'],
     told: [
       /^A partition has cut off node1/,
-      /2 old containers still run there/,
+      /other tasks run twice/,
       /^The links to node1 are restored/,
       /^node1 has unseated the leader, node2/,
       /^node1 has rejoined.* made node2 step down/,

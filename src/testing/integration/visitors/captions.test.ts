@@ -43,18 +43,20 @@ it.each(['voting-app', 'blog', 'microservices', 'drupal'])('a healthy %s has no 
 
 it('votes pile up and are caught up with, and the next story has a clean record', async () => {
   const user = await Reader.of('voting-app');
-  expect(await user.read(20, 'service scale -d worker=0')).toMatch(/\d+ votes are not yet counted\.$/);
+  expect(await user.read(20, 'service scale -d worker=0')).toMatch(
+    /New votes are not counted, because worker has 0 replicas\.$/,
+  );
   expect(await user.read(10, 'service scale -d worker=1')).toMatch(/has caught up\.$/);
-  expect(await user.read(12, 'service scale -d vote=3')).toMatch(/noticed nothing yet\.$/);
+  expect(await user.read(12, 'service scale -d vote=3')).toMatch(/One new task started\.$/);
   expect(await user.read(10)).toMatch(/saw no errors\.$/);
 });
 
 it("votes that died with redis are not blamed on the worker's start, or on a later story", async () => {
   const user = await Reader.of('voting-app');
   await user.read(20, 'service scale -d worker=0');
-  await user.kill('redis');
-  expect(await user.read(30, 'service scale -d worker=1')).toMatch(/So far, \d+ votes have been lost\.$/);
-  expect(await user.read(20, 'service scale -d vote=3')).toMatch(/votes from earlier are still lost\.$/);
+  expect(await user.kill('redis')).toMatch(/votes are not counted|redis\.1 started without \d+ queued items/);
+  expect(await user.read(30, 'service scale -d worker=1')).not.toMatch(/lost|missing/);
+  expect(await user.read(20, 'service scale -d vote=3')).not.toMatch(/lost|missing/);
 });
 
 it("the database's data stays on its node, also when that returns", async () => {
@@ -62,17 +64,17 @@ it("the database's data stays on its node, also when that returns", async () => 
   const { host } = user.containerOf('db');
   user.powerOff(host);
   const captions = await user.read(60);
-  expect(captions).toContain(`its data stayed on ${host}. ${user.tally.lost} votes were lost.`);
+  expect(captions).toMatch(new RegExp(`started without its \\d+ rows, which stayed on ${host}\\.$`));
   expect(captions).not.toMatch(/recovered|nothing yet|no errors/);
   user.powerOn(host);
-  expect(await user.read(30)).toMatch(/has rejoined.*its data stayed on.*still lost\.$/);
+  expect(await user.read(30)).toMatch(/has rejoined.*running tasks stay where they are\.$/);
 });
 
 it("the blog's posts are back with its node", async () => {
   const user = await Reader.of('blog');
   const { host } = user.containerOf('blogstack_db');
   user.powerOff(host);
-  expect(await user.read(40)).toMatch(/Pending.*Visitors cannot use the application\.$/);
+  expect(await user.read(40)).toMatch(/Pending.*Visits fail/);
   user.powerOn(host);
   expect(await user.read(50)).toMatch(/data is all there\.$/);
 });
@@ -81,21 +83,25 @@ it('visits go on without a quorum', async () => {
   const user = await Reader.of('voting-app');
   for (const node of ['node2', 'node3']) await user.read(40, `node update --availability drain ${node}`);
   for (const host of ['node2', 'node3']) user.powerOff(host);
-  expect(await user.read(40)).toMatch(/accepts no changes\. Some visits failed for \d+\ss, but now they work\.$/);
+  expect(await user.read(40)).toMatch(/accepts no changes\. Containers keep running[^\n]*$/);
 });
 
 it('an update and two killed stores each tell their own harm', async () => {
   const user = await Reader.of('microservices');
   const update = 'service update -d --image embair/swarm-demo:customers-v2 demo_customers';
   expect(await user.read(25, update)).toMatch(/was updated.* had failures for \d s\.$/);
-  expect(await user.kill('demo_invoices_db')).toMatch(/\. \d+ invoices were lost\.$/);
-  expect(await user.kill('demo_invoices_db')).toMatch(/So far, \d+ invoices have been lost\.$/);
+  expect(await user.kill('demo_invoices_db')).toMatch(/started without \d+ list items[^\n]*$/);
+  expect(await user.kill('demo_invoices_db')).toMatch(/started without \d+ list items[^\n]*$/);
 });
 
 it('the idle caption tells of trouble that no finding knows', async () => {
   const user = await Reader.of('voting-app');
-  expect(await user.read(15, 'service rm worker')).toMatch(/removed the service worker.* votes are not yet counted\.$/);
-  expect(await user.read(2, 'volume create data')).toMatch(/runs 4 services\. \d+ votes are not yet counted\.$/);
+  expect(await user.read(15, 'service rm worker')).toMatch(
+    /removed the service worker.* New votes are not counted, because worker has no running task\.$/,
+  );
+  expect(await user.read(2, 'volume create data')).toMatch(
+    /runs 4 services\. New votes are not counted, because worker has no running task\.$/,
+  );
 });
 
 it.each(['switched off', 'stopped'])('visitors who were %s vouch for nothing', async (how) => {

@@ -74,6 +74,7 @@ function causeClaims({ cause, services }: RequestsSurprise, { truth, trace }: Ob
           (name) => containersOf(name, truth, cause.nodes, ['paused']).length > 0,
         ),
       };
+    case 'no-replicas':
     case 'no-task':
       return { 'no task serves': serving(others([]).filter((node) => isReachable(node, truth))).length === 0 };
     case 'hung':

@@ -1,0 +1,23 @@
+/** The one table that ranks the surprises, and says which headlines each may follow. */
+import type { Surprise } from '../../protocol/surprise.ts';
+
+interface Kind {
+  /** The lowest is the most important. */
+  rank: number;
+  /** It describes the present. The others describe an event, which the user's next action outdates. */
+  isPresent: boolean;
+  /** Two lines read as cause and effect, so only an outage follows a story that began after it. */
+  follows: 'any-story' | 'own-story' | 'own-recap';
+}
+
+const KINDS = {
+  all: { rank: 1, isPresent: true, follows: 'any-story' },
+  // Data is not lost while the old copy of its task still runs.
+  'running-tasks': { rank: 2, isPresent: true, follows: 'own-story' },
+  uncounted: { rank: 3, isPresent: true, follows: 'own-story' },
+  'stored-data': { rank: 4, isPresent: false, follows: 'own-story' },
+  some: { rank: 5, isPresent: true, follows: 'own-recap' },
+  placement: { rank: 6, isPresent: false, follows: 'own-story' },
+} as const satisfies Record<string, Kind>;
+
+export const kindOf = (surprise: Surprise): Kind => KINDS[surprise.is === 'requests' ? surprise.effect : surprise.is];

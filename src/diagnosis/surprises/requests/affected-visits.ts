@@ -1,0 +1,23 @@
+import type { NoticedVisit } from '../../../protocol/story.ts';
+import { chainFrom } from '../../facts/load/calls.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+
+/**
+ * Returns the visits that depend on these services, once one of them keeps failing. They fail one after another, and a sentence
+ * should not follow each. `isCutOff`: callers on the services' own side are still answered, so occasional failures are enough.
+ */
+export function affectedVisits(
+  serviceIds: readonly string[],
+  isCutOff: boolean,
+  { snapshot }: Situation,
+): NoticedVisit[] {
+  const reaches = (name: string): boolean => {
+    const entry = snapshot.network?.connections.find(({ from, to }) => !from && to?.name === name)?.to;
+    return (entry ? chainFrom(entry.id, snapshot) : []).some((id) => serviceIds.includes(id));
+  };
+  const visits = (snapshot.visitors?.applications ?? []).flatMap(({ visits, isPlain }) =>
+    visits.filter(({ service }) => reaches(service)).map((visit) => ({ ...visit, isPlain })),
+  );
+  const hasFailing = visits.some(({ state }) => state === 'fails' || (isCutOff && state === 'unreliable'));
+  return hasFailing ? visits.map(({ name, isPlain }) => ({ name, isPlain })) : [];
+}

@@ -1,0 +1,69 @@
+/** Finds the requests that keep failing on their way, although their service has working tasks. */
+import type { RequestsCause, RequestsSurprise } from '../../../protocol/surprise.ts';
+import { SECOND } from '../../facts/history/event-ref.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { type Entry, type Found, isEntry } from '../../findings/rule.ts';
+import { affectedVisits } from './affected-visits.ts';
+
+type Failing = Entry<'requests-failing'>;
+
+export function failuresOnTheWay(situation: Situation, found: Found): RequestsSurprise[] {
+  const all = found.withCode('requests-failing').filter(({ severity }) => severity === 'problem');
+  // A service whose requests also fail for a reason of its own would not be answered without the fault either.
+  const failing = all.filter(
+    ({ subject, figures }) =>
+      figures.from !== subject.name && all.every((one) => one.cause || one.subject.id !== subject.id),
+  );
+  const faults = [...new Set(failing.map(({ cause }) => cause))]
+    .filter(isEntry)
+    .sort((a, b) => a.origin.id - b.origin.id);
+  const absences = faults.filter(({ traits }) => traits.aspect === 'absence');
+  const isOnly = all.every(({ cause }) => isEntry(cause) && absences.includes(cause));
+  // Requests meet the nodes that the leader has not given up on by turns, and the sentence should not change with each.
+  const silent = found.withCode('node-silent').filter(({ figures }) => figures.outage !== null);
+  const nodes = [...new Set([...absences, ...silent].map(({ subject }) => subject.name))].sort();
+  return faults.flatMap((fault) => {
+    const cause = fault === absences[0] ? ({ is: 'absent-node', nodes, isOnly } as const) : causeOf(fault);
+    const own = failing.filter((one) => one.cause === fault).sort((a, b) => a.since.at - b.since.at);
+    return cause ? surpriseOf(fault, cause, own, situation) : [];
+  });
+}
+
+/** It names one service, so that the sentence holds still: one that is not answered at all, or else the first that failed. */
+function surpriseOf(
+  { id, origin }: Entry,
+  cause: RequestsCause,
+  failing: readonly Failing[],
+  situation: Situation,
+): RequestsSurprise {
+  const isUnanswered = ({ figures }: Failing): boolean =>
+    (situation.snapshot.network?.connections ?? []).some(
+      ({ from, target, lastSuccessAt }) =>
+        (from?.name ?? null) === figures.from &&
+        target.host === figures.target &&
+        target.port === figures.port &&
+        lastSuccessAt !== null &&
+        lastSuccessAt < origin.at + SECOND,
+    );
+  const total = cause.is === 'absent-node' ? undefined : failing.find(isUnanswered);
+  const { subject } = total ?? failing[0]!;
+  const visits = total ? affectedVisits([subject.id], false, situation) : [];
+  const effect = visits.length > 0 ? 'all' : 'some';
+  return {
+    is: 'requests',
+    id: `requests:${id}`,
+    effect,
+    since: origin.at,
+    event: origin.id,
+    services: [subject.name],
+    visits,
+    cause,
+    finding: id,
+  };
+}
+
+function causeOf({ code, traits, subject }: Entry): RequestsCause | null {
+  if (traits.aspect === 'firewall') return { is: 'firewall', node: subject.name };
+  if (traits.aspect === 'link') return { is: code === 'partition' ? 'partition' : 'degraded-link' };
+  return null;
+}
