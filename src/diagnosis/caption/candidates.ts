@@ -86,8 +86,11 @@ function holdsUp(
   const blocker = findings.find((one) => story.phase.is === 'recap' && one.id === story.phase.blockedBy);
   const failsRequests =
     severity === 'problem' && TRAITS[code].harm === 'requests' && surprises.every(({ is }) => is !== 'requests');
-  return story.findings.includes(id) && (blocker ? code === blocker.code : failsRequests);
+  return story.findings.includes(id) && (blocker ? code === blocker.code : failsRequests && !isWithoutQuorum(story));
 }
+
+/** Nothing does more harm, and its recap lasts until the quorum is back. */
+export const isWithoutQuorum = ({ steps }: StoryView): boolean => steps.includes('quorum-lost');
 
 /** The story has brought it about, and no command or fault has followed it. */
 export const isOfStory = ({ isNew, since }: Finding, story: StoryView | null | undefined): boolean =>

@@ -7,7 +7,7 @@ import type { Surprise } from '../../protocol/surprise.ts';
 import { TRAITS, toldAs } from '../findings/finding-traits.ts';
 import { causeOf, effectsOf } from '../findings/relations.ts';
 import { kindOf } from '../surprises/kinds.ts';
-import { type Candidate, isMoving, isOfStory, SOURCES } from './candidates.ts';
+import { type Candidate, isMoving, isOfStory, isWithoutQuorum, SOURCES } from './candidates.ts';
 import type { Moment, Topic } from './moment.ts';
 import { TIERS, type Tier } from './tiers.ts';
 
@@ -77,17 +77,14 @@ const OVERLAP: Micros = 15_000_000;
 
 /** A step makes room only for the user's latest fault. The recap of a lost quorum lasts, so it must not hide an older outage. */
 function noteBeside(story: StoryView, { findings = [] }: Moment): Finding | undefined {
-  const others = findings.filter(
-    ({ id, subject }) => !story.findings.includes(id) && !story.nodes.includes(subject.name),
-  );
-  const faults = others.filter((one) => isFault(one, findings));
+  const others = findings.filter(({ subject }) => !story.nodes.includes(subject.name));
+  const faults = others.filter((one) => isFault(one, findings) && !story.findings.includes(one.id));
   const told = isMoving(story) ? 'beside-story' : 'beside-recap';
-  const note = findings.find((one) => one.severity === 'note' && toldAs(one) === told && isOfStory(one, story));
+  const note = others.find((one) => one.severity === 'note' && toldAs(one) === told && isOfStory(one, story));
   const overlaps = (one: Finding): boolean =>
     isMoving(story)
       ? isOfStory(one, story) && TRAITS[one.code].failure === null
-      : one.since > beginningOf(story) - OVERLAP ||
-        (story.steps.includes('quorum-lost') && failsRequests(one, findings));
+      : one.since > beginningOf(story) - OVERLAP || (isWithoutQuorum(story) && failsRequests(one, findings));
   return faults.find(overlaps) ?? note;
 }
 

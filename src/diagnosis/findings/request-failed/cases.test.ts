@@ -4,9 +4,13 @@ testSentences([
   {
     name: 'a page is missing',
     moves: ['node1: curl localhost/nope'],
-    says: /^Your request reached web\.\d, which answered with HTTP 404.*logged: .*GET \/nope/s,
+    says: /^web\.\d answered with the error 404.*Your request reached web\.\d, which answered with HTTP 404.*logged: .*GET \/nope/s,
   },
-  { name: 'the next request succeeds', moves: ['node1: curl web', 'node1: curl localhost'], says: /^A swarm of/ },
+  {
+    name: 'the next request succeeds',
+    moves: ['node1: curl web', 'node1: curl localhost'],
+    says: /^web\.\d on node\d answered\.[^\n]*\n$/,
+  },
   {
     name: 'it follows a refused command',
     moves: [docker('service rm wbe'), 'node1: curl web'],

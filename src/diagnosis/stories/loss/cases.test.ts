@@ -76,7 +76,7 @@ testSentences([
       'wait 60',
     ],
     phase: { outcome: { moved: [{ task: 'web.2' }, { task: 'web.3' }, { task: 'web.4' }] } },
-    says: /^The swarm carries on without /,
+    says: /^Several changes have affected node2, node3, node5 and node1/,
     never: /replaces web\.1 and/,
   },
   {
