@@ -39,7 +39,7 @@ it('follows a dead node, and says the same of each moment afterwards', async () 
   await user.ok('node1', 'docker-machine kill node5');
   expect(await after(5)).toBe('Some requests hang');
   expect(await after(9)).toMatch(/^1 in \d+ requests fails$/);
-  expect(await after(60)).toBe('No request fails');
+  expect(await after(60)).toBe('No request fails now');
   for (const [snapshot, text] of frames) expect(said(snapshot)).toBe(text);
 });
 

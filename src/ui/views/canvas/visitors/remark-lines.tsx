@@ -5,7 +5,7 @@ import type { VisitedApplication } from '../../../../protocol/visitors.ts';
 import { briefRemarkOn, isTrouble, type Remark, remarksOn } from './remarks.ts';
 import { ShareBar, versionShares } from './share-bar.tsx';
 import { type Status, StatusLine, TONE_COLOURS } from './status-line.tsx';
-import { useApplicationName, useWaitText } from './use-visitors.ts';
+import { useApplicationName, useCircumstances } from './use-visitors.ts';
 
 /** About how many characters fit on one line of the Clients card. */
 const LINE_CHARACTERS = 25;
@@ -28,7 +28,7 @@ interface LinesProps {
 /** In a box of fixed height, a remark that does not fit whole wraps into a column that is out of sight. */
 export function RemarkLines({ application, className = '', filler }: LinesProps): JSX.Element {
   const name = useApplicationName(application);
-  const lines = remarksOn(application, useWaitText(application)).map((remark, index) =>
+  const lines = remarksOn(application, useCircumstances(application)).map((remark, index) =>
     statusOf(remark, index === 0 ? name : null),
   );
   return (
@@ -45,7 +45,7 @@ export function RemarkLines({ application, className = '', filler }: LinesProps)
 /** One remark. The versions' shares take its place while nothing is wrong, and otherwise underline it. */
 export function BriefRemark(props: { application: VisitedApplication; hasShares: boolean }): JSX.Element {
   const name = useApplicationName(props.application);
-  const remark = briefRemarkOn(props.application, useWaitText(props.application));
+  const remark = briefRemarkOn(props.application, useCircumstances(props.application));
   const shares = props.hasShares && versionShares(props.application);
   if (shares && !isTrouble(remark)) return <ShareBar parts={shares} />;
   return (

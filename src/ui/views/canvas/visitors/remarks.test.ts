@@ -20,6 +20,12 @@ it.each([
   expect(remarksOn(voting(state, shortfalls)).map(({ text }) => text)).toEqual(texts);
 });
 
+it('does not call a service slow if none of its tasks runs', () => {
+  const application = voting('slow', {}, { visits: [{ name: 'Voting', service: 'vote', state: 'slow' }] });
+  expect(remarksOn(application, { stopped: ['vote'] })[0].text).toBe('Voting hangs');
+  expect(remarksOn(application, { stopped: ['db'] })[0].text).toBe('Voting is slow');
+});
+
 it('fits a loss and the recovery on one line, but puts a new failure first', () => {
   expect(briefRemarkOn(voting('works', { lost: 41 })).text).toBe('Works, 41 votes lost');
   expect(briefRemarkOn(voting('fails', { lost: 41 })).text).toBe('Voting fails');

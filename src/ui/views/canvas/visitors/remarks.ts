@@ -18,12 +18,20 @@ const WORST_FIRST: readonly Kind[] = [...ACUTE, 'lost', 'setup', 'works'];
 
 export const isTrouble = ({ kind }: Remark): boolean => kind === 'lost' || ACUTE.includes(kind);
 
-/** Returns at least one remark, worst first. `wait` says how long the queues are, which tells more than "is slow". */
-export function remarksOn({ visits, tallies }: VisitedApplication, wait: string | null = null): Remark[] {
+/** What the cluster adds to the visitors' own knowledge. */
+export interface Circumstances {
+  /** Says how long the queues are, which tells more than "is slow". */
+  wait?: string | null;
+  /** The names of the services of which no task runs. */
+  stopped?: readonly string[];
+}
+
+/** Returns at least one remark, worst first. */
+export function remarksOn({ visits, tallies }: VisitedApplication, { wait, stopped }: Circumstances = {}): Remark[] {
   const remarks: Remark[] = [
     ...(wait ? [{ kind: 'slow', text: wait } as const] : []),
-    ...visits.flatMap(({ name, state }) =>
-      state === 'unknown' ? [] : { kind: state, text: visitText(visitName(name), state) },
+    ...visits.flatMap(({ name, service, state }) =>
+      state === 'unknown' ? [] : { kind: state, text: visitText(visitName(name), state, stopped?.includes(service)) },
     ),
     ...tallies.flatMap((tally) =>
       SHORTFALLS.flatMap((kind) => (tally[kind] ? { kind, text: shortfallText(kind, tally[kind], tally.items) } : [])),
@@ -36,8 +44,8 @@ export function remarksOn({ visits, tallies }: VisitedApplication, wait: string 
 }
 
 /** The remark for a single line. After a loss, it also says that the application works again. */
-export function briefRemarkOn(application: VisitedApplication, wait: string | null = null): Remark {
-  const [worst, next] = remarksOn(application, wait);
+export function briefRemarkOn(application: VisitedApplication, circumstances?: Circumstances): Remark {
+  const [worst, next] = remarksOn(application, circumstances);
   const tally = application.tallies.find(({ lost }) => lost > 0);
   if (!tally || worst!.kind !== 'lost' || next?.kind !== 'works') return worst!;
   const items = itemCount(tally.lost, tally.items);
@@ -60,12 +68,12 @@ export function applicationToShow(
 const preference = ({ id, isPlain }: VisitedApplication, shownId?: string): number =>
   (isPlain ? 0 : 2) + Number(id === shownId);
 
-function visitText(visit: string, state: Exclude<VisitState, 'unknown'>): string {
+function visitText(visit: string, state: Exclude<VisitState, 'unknown'>, isStopped = false): string {
   switch (state) {
     case 'works':
       return t`${visit} works`;
     case 'slow':
-      return t`${visit} is slow`;
+      return isStopped ? t`${visit} hangs` : t`${visit} is slow`;
     case 'unreliable':
       return t`${visit} fails at times`;
     case 'fails':

@@ -1,9 +1,12 @@
 /** Reads the visitors from the snapshot. */
 import { useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { VisitedApplication } from '../../../../protocol/visitors.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useRemedies } from '../../../state/findings.ts';
-import { applicationToShow } from './remarks.ts';
+import { taskCounts } from '../../../state/running-count.ts';
+import { applicationToShow, type Circumstances } from './remarks.ts';
 import { waitText } from './wait-text.ts';
 
 const NONE: readonly VisitedApplication[] = [];
@@ -29,8 +32,18 @@ export function useApplicationName({ id, stack, visits }: VisitedApplication): s
   return hasTwin ? stack || service : null;
 }
 
-export const useWaitText = (application?: VisitedApplication): string | null =>
-  useCluster(({ snapshot }) => snapshot && waitText(snapshot, application));
+export function useCircumstances(application: VisitedApplication): Circumstances {
+  const wait = useCluster(({ snapshot }) => snapshot && waitText(snapshot, application));
+  const stopped = useCluster(useShallow(({ snapshot }) => (snapshot ? stoppedServices(snapshot, application) : [])));
+  return { wait, stopped };
+}
+
+const stoppedServices = (snapshot: Snapshot, { visits }: VisitedApplication): string[] =>
+  snapshot.services.flatMap((service) => {
+    if (!visits.some((visit) => visit.state === 'slow' && visit.service === service.name)) return [];
+    const { running, old } = taskCounts(snapshot, service);
+    return running + old === 0 ? service.name : [];
+  });
 
 const isIn =
   (stack?: string) =>

@@ -10,7 +10,7 @@ test('the wait follows the queues: of all tasks, of the old ones, and of none', 
   expect(text()).toBeNull();
   await user.ok('node1', 'docker service update -d --label-add swarmscope.cpu=200ms vote');
   await user.wait(15);
-  expect(briefRemarkOn(user.applications[0]!, text()).text).toMatch(/^Visitors wait [3-6] s$/);
+  expect(briefRemarkOn(user.applications[0]!, { wait: text() }).text).toMatch(/^Visitors wait [3-6] s$/);
   await user.ok('node1', 'docker service scale vote=5');
   expect(text()).toMatch(/^Some visitors wait \d s$/);
   await user.wait(20);

@@ -16,7 +16,7 @@ const WINDOW = { least: 5 * SECOND, most: 30 * SECOND } as const;
 export function clientStatus(snapshot: Snapshot, history: RequestHistory): Status {
   const { now, services, network } = snapshot;
   const loads = network?.loads ?? [];
-  const ended = requestTotal(snapshot, 'answered') + requestTotal(snapshot, 'failed');
+  const [answered, failed] = [requestTotal(snapshot, 'answered'), requestTotal(snapshot, 'failed')];
   const hasPorts = services.some(({ ports }) => ports.length > 0);
   const sending = loads.filter(({ running, targets }) => running && targets.length > 0);
   if (sending.length === 0 && loads.every(({ inFlight }) => inFlight === 0)) {
@@ -30,7 +30,9 @@ export function clientStatus(snapshot: Snapshot, history: RequestHistory): Statu
   if (loads.some((load) => isOverdue(load, now))) return { tone: 'waiting', text: t`Some requests hang` };
   const reported = reportedText(snapshot);
   if (reported) return { tone: 'bad', text: reported };
-  return ended > 0 ? { tone: 'good', text: t`No request fails` } : { tone: 'plain', text: t`No answer yet` };
+  if (answered + failed === 0) return { tone: 'plain', text: t`No answer yet` };
+  // The totals stand below this verdict, and must not seem to deny it.
+  return { tone: 'good', text: failed > 0 ? t`No request fails now` : t`No request fails` };
 }
 
 /** The caption looks further back than the window, and also at the requests between services. This text must not deny it. */

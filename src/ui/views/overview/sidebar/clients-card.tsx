@@ -93,7 +93,7 @@ function Bar(): JSX.Element {
         ) : (
           <>
             <CurrentStatus />
-            <RequestCounters isBrief={!isWide} />
+            <RequestCounters />
           </>
         )}
       </div>

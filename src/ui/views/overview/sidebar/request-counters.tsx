@@ -7,8 +7,8 @@ import { useRequestCount, useStepCount } from '../../../state/request-count.ts';
 import { LONG_QUEUE, totalOf } from '../../../state/task-loads.ts';
 import { useClientTimeout } from '../../canvas/controls/client-controls.tsx';
 
-/** `isBrief` leaves out what follows the two counts. */
-export function RequestCounters({ isBrief = false }: { isBrief?: boolean }): JSX.Element | null {
+/** What follows the two counts wraps out of sight if it does not fit. */
+export function RequestCounters(): JSX.Element | null {
   const [answered, failed] = [useRequestCount('answered'), useRequestCount('failed')];
   const isInStep = useStepCount(({ step }) => step !== null);
   const overdue = useRequestCount('waiting');
@@ -26,12 +26,15 @@ export function RequestCounters({ isBrief = false }: { isBrief?: boolean }): JSX
   if (answered + failed + waiting === 0 && !isSending) return null;
   return (
     <p
-      className="w-full truncate text-small text-t3"
+      className="h-lh w-full overflow-clip text-small text-t3"
       data-hint={t`A request fails if it has no answer after ${timeout}.`}
     >
       {hasClientErrors ? t`${answered} replies` : t`${answered} OK`},{' '}
-      <span className={failed > 0 ? 'font-semibold text-t1' : ''}>{t`${failed} failed`}</span>
-      {!isBrief && (waiting > 0 ? `, ${t`${waiting} waiting`}` : ` ${isInStep ? t`in this step` : t`so far`}`)}
+      <span className={`whitespace-nowrap ${failed > 0 ? 'font-semibold text-t1' : ''}`}>{t`${failed} failed`}</span>
+      {waiting > 0 ? ', ' : ' '}
+      <span className="whitespace-nowrap">
+        {waiting > 0 ? t`${waiting} waiting` : isInStep ? t`in this step` : t`so far`}
+      </span>
     </p>
   );
 }

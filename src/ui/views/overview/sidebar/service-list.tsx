@@ -2,6 +2,7 @@
 import type { JSX } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { useFailingServices } from '../../canvas/failing-services.ts';
+import { ScrollCue } from '../../canvas/scroll-cue.tsx';
 import { groupServices } from './service-groups.ts';
 import { ServiceRow } from './service-row.tsx';
 import type { RowDetails } from './sidebar-plan.ts';
@@ -11,13 +12,20 @@ interface Props {
   details: RowDetails;
 }
 
-export function ServiceList({ services, details: { slots, hasImage, isTight } }: Props): JSX.Element {
+export function ServiceList({
+  services,
+  details: { slots, hasImage, isTight, isOverfull = false },
+}: Props): JSX.Element {
   const failing = useFailingServices();
+  const groups = groupServices(services);
+  // In a tight list, the only title gives its room to a row.
+  const titleClass =
+    isTight && groups.filter(({ title }) => title).length === 1 ? 'sr-only' : 'px-1.5 text-small text-t3 wrap-anywhere';
   return (
     <div className="min-h-0 overflow-y-auto px-1">
-      {groupServices(services).map(({ key, title, services: members }) => (
+      {groups.map(({ key, title, services: members }) => (
         <div key={key}>
-          {title && <h3 className="px-1.5 text-small text-t3 wrap-anywhere">{title}</h3>}
+          {title && <h3 className={titleClass}>{title}</h3>}
           <ul aria-label={title || undefined}>
             {members.map(({ service, label }) => (
               <ServiceRow
@@ -28,11 +36,13 @@ export function ServiceList({ services, details: { slots, hasImage, isTight } }:
                 slots={slots}
                 hasImage={hasImage}
                 isTight={isTight}
+                isOverfull={isOverfull}
               />
             ))}
           </ul>
         </div>
       ))}
+      {isTight && <ScrollCue />}
     </div>
   );
 }

@@ -29,7 +29,7 @@ interface Props extends RowDetails {
 const CHARACTERS = { name: 12, image: 25 } as const;
 
 export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
-  const { service, label, isFailing, slots, hasImage, isTight } = props;
+  const { service, label, isFailing, slots, hasImage, isTight, isOverfull } = props;
   const { id, name, image, desired, mode } = service;
   const ref: ObjectRef = `service:${id}`;
   const isSelected = useCluster(({ selection, picked }) => selection === ref || picked.includes(ref));
@@ -68,7 +68,7 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
               <b className={`wrap-anywhere ${hasImage ? 'text-body leading-3.5' : ''}`}>
                 <BreakableName name={label} />
               </b>{' '}
-              {note && !hasImage && label.length <= CHARACTERS.name && (
+              {note && !hasImage && !isOverfull && label.length <= CHARACTERS.name && (
                 <span className={`tracking-tight min-w-0 ${noteColour}`}>{note}</span>
               )}
             </span>

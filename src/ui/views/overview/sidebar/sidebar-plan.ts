@@ -6,6 +6,8 @@ export interface RowDetails {
   hasImage: boolean;
   /** The rows have no space between them. */
   isTight: boolean;
+  /** Even tight rows do not all fit, so their notes are left to the tooltips. */
+  isOverfull?: boolean;
 }
 
 export interface ClientsDetails {
@@ -37,6 +39,7 @@ const HEIGHT = {
   frame: 44,
   heading: 18,
   row: 28,
+  tightRow: 24,
   thin: 10,
   numbered: 24,
   image: 28,
@@ -73,5 +76,8 @@ export function planSidebar(height: number, content: SidebarContent): SidebarPla
   // The numbers tell which replica is missing.
   const hasNumbers = isNumbered || (isFew && hasImage && take(services * (HEIGHT.numbered - HEIGHT.thin)));
   const slots = hasNumbers ? 'numbered' : hasAskedSlots || hasImage ? 'thin' : 'none';
-  return { slots, hasImage, isTight: room < 0 && !hasImage, hasVisitors, hasControls, hasSpare };
+  const isTight = room < 0 && !hasImage;
+  const isOverfull =
+    isTight && services > FEW_SERVICES && room + services * (HEIGHT.row - HEIGHT.tightRow) < -HEIGHT.heading;
+  return { slots, hasImage, isTight, isOverfull, hasVisitors, hasControls, hasSpare };
 }
