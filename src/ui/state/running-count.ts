@@ -118,14 +118,14 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
   for (const machine of machines) {
     const { name, power, containers, nodeId } = machine;
     if (!power) continue;
-    const isOutOfReach =
-      (nodeWithId(snapshot, nodeId)?.state ?? 'down') === 'down' || isOutOfContact(machine, snapshot);
+    const isDown = (nodeWithId(snapshot, nodeId)?.state ?? 'down') === 'down';
+    const isOutOfReach = isDown || isOutOfContact(machine, snapshot);
     const known = before.hosts.get(name);
     if (known?.containers === containers && known.isOutOfReach === isOutOfReach && !isAnywhere && !touched.has(name)) {
       hosts.set(name, known);
       continue;
     }
-    const counts = countContainers(snapshot, containers, isOutOfReach);
+    const counts = countContainers(snapshot, containers, isOutOfReach, isDown);
     const host = { containers, isOutOfReach, ...counts };
     hosts.set(name, host);
     add(total, host.counts, 1);
@@ -148,6 +148,7 @@ function countContainers(
   snapshot: Snapshot,
   containers: MachineView['containers'],
   isOutOfReach: boolean,
+  isDown: boolean,
 ): Pick<HostCount, 'counts' | 'old'> {
   const [counts, old]: [Counts, Counts] = [new Map(), new Map()];
   const endpoints = snapshot.network?.endpoints ?? [];
@@ -160,7 +161,8 @@ function countContainers(
     const service = task ? task.serviceId : rowWith(endpoints, networkKeys.endpoints, id)?.service;
     if (!service) continue;
     countOne(counts, service);
-    if (!task || isStopping(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down') countOne(old, service);
+    // A task that is not on record may also be newer than the last manager's log, so only its node's state makes it old.
+    if (task ? isStopping(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down' : isDown) countOne(old, service);
   }
   return { counts, old };
 }

@@ -5,6 +5,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { detailRowsOf } from '../../../ui/features/inspector/detail-rows.ts';
 import { inspect } from '../../../ui/features/inspector/subject.ts';
 import { type Summary, summaryOf } from '../../../ui/features/inspector/summary.ts';
+import { statusIn } from '../../../ui/state/service-status.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import type { TaskLook } from '../../../ui/views/canvas/task-condition.ts';
 import { routeModel } from '../../../ui/views/network/route-model.ts';
@@ -87,4 +88,12 @@ test('the Network view takes the crown from a leader that has been replaced', as
   const snapshot = await play('first-swarm', '!daemon-pause node1; 30');
   const { nodes } = routeModel(snapshot, snapshot.machines, null, { service: undefined });
   expect(nodes.filter(({ isLeader }) => isLeader).map(({ name }) => name)).toEqual([modelOf(snapshot).leader]);
+});
+
+test('Services counts the running containers that are drawn, even if the last manager has never heard of some', async () => {
+  const moves =
+    '!partition node1; 20; node2: docker service scale -d web=20; 40; !power-off node2; !power-off node3; 30';
+  const snapshot = await play('first-swarm', moves);
+  const drawn = modelOf(snapshot).nodes.flatMap(({ tiles }) => tiles.filter(({ look }) => look === 'running'));
+  expect(statusIn(snapshot, named(snapshot.services, 'web')).count).toBe(drawn.length);
 });
