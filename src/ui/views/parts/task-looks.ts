@@ -48,6 +48,8 @@ export interface TaskPaint {
   /** The square behind its icon, and the icon. */
   chip: string;
   chipInk: string;
+  /** A square with an ink of its own keeps its service's colour as a stripe, unless it is gone for good. */
+  stripe: string;
 }
 
 interface Painted {
@@ -70,7 +72,7 @@ export function taskPaint(
   const { card, danger } = palettes[theme];
   const isOld = outdated && look === 'running';
   const surface = isOld && !isSquare ? 'card' : style.surface;
-  const isSolid = isSquare && surface === 'hue' && !isOld;
+  const isSolid = isSquare && surface === 'hue' && !isOld && !style.isDashed;
   const tinted = isSolid ? hue.fill : mixed(hue.fill, card, hue.isDeep ? tint.deep : tint.bright);
   const ink = isSolid ? hue.ink : colourOf(style.ink ?? 't1');
   return {
@@ -85,6 +87,7 @@ export function taskPaint(
     stateInk: colourOf(style.isAlarming ? 'danger' : (style.ink ?? 't2')),
     chip: style.ink || isSquare ? 'transparent' : hue.fill,
     chipInk: style.ink || isSquare ? ink : hue.ink,
+    stripe: isSquare && style.ink && !style.isDashed ? hue.fill : 'transparent',
   };
 }
 

@@ -19,6 +19,7 @@ export function useTaskStyle(task: Parameters<typeof taskPaint>[0], size: TileSi
     '--state-ink': paint.stateInk,
     '--chip': paint.chip,
     '--chip-ink': paint.chipInk,
+    '--stripe': paint.stripe,
     '--mark': hueMark(task.hueIndex),
     '--radius': `${radius}px`,
     '--inset': `${inset}px`,

@@ -99,6 +99,8 @@ function secondPart(
 function statesOf({ look, states: all, isPlain, version, generation, holds, image }: Tile): string[] {
   // A replacement says that it is new, because a task never moves.
   const states = !isPlain ? all : generation === 'new' ? [t`new`] : [];
+  // "Running" alone would not tell it from its replacement.
+  if (look === 'stranded') return [all[0]!, t`old copy`, t`old`];
   if (look !== 'running') {
     // A task may have failed by its image's name, and not by its tag.
     const versions = !version ? [] : look === 'failed' ? [image, image.replace(/^.*:/, ':'), version] : [version];

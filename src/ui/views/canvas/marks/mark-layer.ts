@@ -82,7 +82,7 @@ class MarkLayer {
     const isPlaying = time.playing && !isRecorded;
     const now = isPlaying ? Math.max(snapshot.now, virtualNow()) : snapshot.now;
     const isStill = this.#isStill;
-    const { sprites, trails, changesAt } = this.#compose({ snapshot, now, speed: time.speed, isStill });
+    const { sprites, trails, changesAt } = this.#compose({ snapshot, now, speed: time.speed, isStill, isPlaying });
     const unused = this.#drawings;
     this.#drawings = new Map();
     const drawingOf = (key: string, create: () => Drawing['element']): Drawing => {

@@ -12,6 +12,7 @@ export interface Moment {
   speed: number;
   /** The user prefers reduced motion. */
   isStill: boolean;
+  isPlaying?: boolean;
 }
 
 export interface Shape {

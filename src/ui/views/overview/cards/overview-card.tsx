@@ -14,8 +14,9 @@ import { useTaskStyle } from '../../parts/task-style.ts';
 import { TaskTile } from '../../parts/task-tile.tsx';
 import type { Tile } from '../../parts/tile.ts';
 import { useHighlight, useTileHighlight } from '../highlight.ts';
+import { serviceLabelOf } from '../layout/crowded-tiles.ts';
 import type { Card, Layout } from '../layout/layout.ts';
-import { type PlacedTile, serviceLabelOf } from '../layout/tiles.ts';
+import type { PlacedTile } from '../layout/tiles.ts';
 import { CardFoot } from './card-foot.tsx';
 import './cards.css';
 
@@ -46,9 +47,22 @@ export function OverviewCard({ card, layout, ...shared }: Shared & { card: Card;
       head={head}
       highlight={useHighlight(ref) ?? (shared.subject.includes(ref) ? 'subject' : undefined)}
       canKill={shared.canKill}
+      data-off={!node.power || undefined}
       badgeButton={node.tone === 'leader' && !model.following ? opening : undefined}
       style={{ ...boxStyle(box), ...(lanes.size > 0 && (well as CSSProperties)) }}
     >
+      {card.headings.map(({ text, tile, box: place }) => (
+        <span
+          key={tile.ref}
+          aria-hidden="true"
+          data-layer="tasks"
+          data-look={tile.look}
+          className="overview-heading"
+          style={boxStyle({ ...place, x: place.x - box.x, y: place.y - box.y })}
+        >
+          {text}
+        </span>
+      ))}
       {card.tiles.map((placed) => (
         <OverviewTile key={placed.tile.ref} placed={placed} origin={box} {...shared} />
       ))}
@@ -105,8 +119,8 @@ function CountedTile({ tile, face, counted, isSubject, style }: CountedProps): J
       >
         <button type="button" aria-label={description} className="task-face">
           {face.icon && <TaskIcon kind={tile.kind} state={face.icon === 'state' ? tile.look : undefined} />}
-          <span className="task-words">
-            <b>{face.lines[0]}</b>
+          <span className="task-words text-center">
+            <b>{face.lines.join('\n')}</b>
           </span>
         </button>
       </Tooltip>

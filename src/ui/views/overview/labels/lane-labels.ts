@@ -71,7 +71,8 @@ function restoreButton(layout: Layout, measure: Measure): Wish[] {
   if (!end) return [];
   const text = t`Restore all links`;
   const [w, h] = [measure(text, SMALL_TYPE, 500) + 18, TARGET];
-  const place = layout.isSideways ? { x: end.x - w - 8, y: end.y + 6 } : { x: end.x - w / 2, y: end.y };
+  const below = { x: end.x - w / 2, y: layout.footnote?.y ?? end.y };
+  const place = layout.isSideways ? { x: end.x - w - 8, y: end.y + 6 } : below;
   function* clearOfCards(): Generator<Wording> {
     for (const one of around({ ...place, text, w, h }, 200, 400))
       if (layout.boxes.every((box) => !overlaps(box, one))) yield one;

@@ -1,12 +1,16 @@
 /** Collects the Overview's objects and labels for the one pass that places them. */
 import type { GoalFlag } from '../../../../course/goals/goal-flags.ts';
-import type { Measure } from '../../canvas/geometry.ts';
+import { type Box, overlaps } from '../../../state/geometry.ts';
+import { lengthOf, type Measure, pointAlong } from '../../canvas/geometry.ts';
 import { type Obstacle, placeLabels } from '../../canvas/labels/place-labels.ts';
 import { SMALL_TYPE } from '../../parts/sizes.ts';
+import { arcOf } from '../layout/arcs.ts';
+import { turned } from '../layout/frame.ts';
 import { zoneFramesOf } from '../layout/groups.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import { portBox } from '../layout/ports.ts';
-import { LABEL_KINDS, type StandingLabels } from './label.ts';
+import { linksOf } from '../model/links.ts';
+import { LABEL_KINDS, type StandingLabels, type Wish, type Wording } from './label.ts';
 import { laneLabels } from './lane-labels.ts';
 import { nodeLabels } from './node-labels.ts';
 
@@ -14,16 +18,43 @@ export function standingLabels(layout: Layout, measure: Measure, flags: readonly
   const wishes = [...nodeLabels(layout, measure, flags), ...laneLabels(layout, measure)];
   const objects = objectsOf(layout, measure);
   const bounds = { x: 0, y: 0, w: layout.width - 2, h: layout.height };
-  const ranked = wishes.map((wish) => ({ ...wish, priority: -LABEL_KINDS.indexOf(wish.kind) }));
+  const lines = wishes.some(avoidsLines) ? linesOf(layout) : [];
+  const ranked = wishes.map((wish) => ({
+    ...wish,
+    places: avoidsLines(wish) ? clearFirst(wish.places, lines) : wish.places,
+    priority: -LABEL_KINDS.indexOf(wish.kind),
+  }));
   const all = placeLabels(ranked, objects, bounds).flatMap((place, index) => {
     const { kind, of } = wishes[index]!;
     return place ? { ...place, kind, of } : [];
   });
-  return { all, occupied: [...objects, ...all.filter(({ kind }) => kind !== 'cross')], bounds };
+  // A node that is off would hide a travelling label.
+  const off = [...layout.cards.values()].flatMap(({ node, box }) => (node.power ? [] : box));
+  return { all, occupied: [...objects, ...off, ...all.filter(({ kind }) => kind !== 'cross')], bounds };
+}
+
+const avoidsLines = ({ kind }: Wish): boolean => kind === 'belief' || kind === 'rank' || kind === 'mark';
+
+/** Returns the arcs as closely spaced points, and the band of the lanes. */
+function linesOf(layout: Layout): Box[] {
+  const points = linksOf(layout.model).flatMap(({ from, to }) => {
+    const arc = arcOf(layout, from, to) ?? [];
+    return Array.from({ length: lengthOf(arc) / 8 }, (_, index) => ({ ...pointAlong(arc, index * 8), w: 1, h: 1 }));
+  });
+  return [...points, turned(layout, { x: 0, y: layout.tasksEnd + 4, w: layout.width + layout.height, h: 40 })];
+}
+
+/** Yields the places that no line crosses, and only then the others. */
+function* clearFirst(places: Iterable<Wording>, lines: readonly Box[]): Generator<Wording> {
+  const crossed: Wording[] = [];
+  for (const place of places)
+    if (lines.some((line) => overlaps(line, place))) crossed.push(place);
+    else yield place;
+  yield* crossed;
 }
 
 /** Returns the boxes of all that is written on a card. A lesson's flag may cover the tasks of a node that is off. */
-export function partsOf({ node, box, head, tiles, queue, foot, ports }: Card, measure: Measure): Obstacle[] {
+export function partsOf({ node, box, head, tiles, headings, queue, foot, ports }: Card, measure: Measure): Obstacle[] {
   const status = { ...head.status, w: measure(head.statusText, SMALL_TYPE, 600) };
   // The name's target is higher than its letters.
   const h = head.lines.length * head.type;
@@ -34,6 +65,7 @@ export function partsOf({ node, box, head, tiles, queue, foot, ports }: Card, me
       if (!node.power) return { ...box, of: node.name };
       return queue ? [box, { ...queue, x: box.x + queue.x, y: box.y + queue.y }] : box;
     }),
+    ...headings.map(({ box }) => (node.power ? box : { ...box, of: node.name })),
     ...(queue ? [queue] : []),
     ...(foot.h > 0 ? [foot] : []),
     ...ports.map(portBox),

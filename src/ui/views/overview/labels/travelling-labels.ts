@@ -71,11 +71,26 @@ function* placesOf(sprite: TravellingLabel, at: Point, room: LabelRoom, isPassin
   if (!text) return;
   const box = boxAt(sprite, at, room);
   if (isPassing) return yield* around(box, 0, 8);
-  if (text === '✕') return yield* around(box, 20, 20);
+  if (text === '✕') return yield* around(box, 12, 12);
   if (!way) return yield* isOptional ? around(box, 96, 8) : around(box, 80, 48);
   for (const place of around(box, 80, 52)) if (within(place, room.lane).y === place.y) yield place;
   for (const place of along(way, 0.5, { ...box, text })) yield within(place, room.lane);
   yield* around(within(box, room.lane), room.lane.w);
+}
+
+export interface Note {
+  text: string;
+  at: Point;
+  box: Box;
+}
+
+/** Places words that stand still in a `line` of their own. They begin or end beside `door`, where a cross may stand. */
+export function placeNote(words: string, door: Point, line: Box, measure: Measure): Note {
+  const text = words.replace('✕ ', '');
+  const w = measure(text, SMALL_TYPE, 600);
+  const after = door.x + CROSS - 4;
+  const box = within({ ...line, w, x: after + w <= line.x + line.w ? after : door.x - CROSS + 4 - w }, line);
+  return { text, box, at: centreOf(box) };
 }
 
 export function shrunk(sprite: Sprite): Sprite {

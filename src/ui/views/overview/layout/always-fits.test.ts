@@ -107,6 +107,8 @@ function faultsOf({ layout, labels }, { width, height }, snapshot) {
     check(countOf(tiles) === node.tiles.length, `${node.name} shows ${countOf(tiles)} of ${node.tiles.length} tasks`);
     check(head.lines.join('').endsWith(node.name.slice(-2)), `${node.name} has lost its name`);
     check(measure(head.statusText, 13, 600) <= head.status.w, `the status of ${node.name} is too long`);
+    for (const { text, box: place } of card.headings)
+      check(contains(box, place) && measure(text, 13, 600) <= place.w, `the heading ${text} sticks out`);
     for (const placed of tiles) {
       const { tile, face, counted } = placed;
       check(contains(box, placed.box), `${tile.name} sticks out`);

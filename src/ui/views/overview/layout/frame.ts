@@ -10,7 +10,7 @@ import type { Drawing } from '../../../../course/format/page-parts.ts';
 import type { Box, Point } from '../../../state/geometry.ts';
 import { clipped, rulerOf } from '../../canvas/fit-words.ts';
 import type { Measure, Polyline } from '../../canvas/geometry.ts';
-import { CARD_FORMS, type CardForm, LINE, SMALL_TYPE } from '../../parts/sizes.ts';
+import { CARD_FORMS, type CardForm, LINE, SMALL_TYPE, TARGET } from '../../parts/sizes.ts';
 import { MOST_NODES, type NodeModel, type OverviewModel } from '../model/model.ts';
 
 export interface Space {
@@ -47,6 +47,8 @@ export interface Frame {
   tasksEnd: number;
   lanes: ReadonlyMap<string, number>;
   clientLine: number;
+  /** The free line below that of the clients, for the words of their requests or the button that ends a partition. */
+  footnote: Box | null;
   /** The way from the Clients box to their line. */
   clientWay: Polyline;
 }
@@ -58,6 +60,8 @@ const ROW = { least: 28, rowFrom: 64, most: 168 } as const;
 export const ADDED = { title: 24, leader: 50, zone: 30, registry: 32 } as const;
 /** The clients' line turns this far from the picture's edge. */
 const EDGE = 8;
+/** The clients' line runs this far below the cards. */
+const CLIENT_DROP = 18;
 
 /** The lines that a drawing adds to a card or its first task: upright, and on its side, where several things share a line. */
 const DRAWING_LINES: Partial<Record<Drawing, [number, number]>> = {
@@ -136,7 +140,9 @@ function uprightFrame(plan: Plan, { width, height: given, clients, inset = 0, me
 
   const isLow = given < 300;
   const footer = (plan.zones.length > 0 ? ADDED.zone : 0) + (plan.registry ? ADDED.registry : 0) + inset;
-  const foot = footer + (isLow || footer > 0 ? 26 : 40);
+  const isSplit = nodes.some(({ island }) => island >= 0);
+  const footnote = isLow ? 0 : isSplit ? TARGET : footer > 0 ? 0 : LINE + 2;
+  const foot = footer + (footnote > 0 ? CLIENT_DROP + 3 + footnote : 26);
   const leastCard = CARD_FORMS.narrow.head + 50 + networks.length * 4 + askedHeight(plan, false);
   const leastLane = plan.isLeaderOpen ? ADDED.leader + 44 : 42;
   const height = Math.max(given, leastLane + leastCard + foot);
@@ -148,7 +154,7 @@ function uprightFrame(plan: Plan, { width, height: given, clients, inset = 0, me
   const pitch = clamp((inside * 0.4 - 20) / Math.max(1, networks.length - 1), 4, 18);
   const last = bottom - (inside < 90 ? 15 : 22);
   const lanes = lanesOf(plan, last, pitch);
-  const clientLine = bottom + (foot - footer > 26 ? 22 : 17);
+  const clientLine = bottom + CLIENT_DROP;
   const entry = clients === 'left' ? { x: 0, y: Math.max(clientLine, height - 60) } : { x: EDGE, y: height };
   const boxes = startsOf(gaps, left, w).map((x) => ({ x, y: top, w, h: bottom - top }));
   const title = { x: left, y: 0, w: width - 44 - left, h: ADDED.title };
@@ -172,6 +178,10 @@ function uprightFrame(plan: Plan, { width, height: given, clients, inset = 0, me
     tasksEnd: Math.min(last + pitch, ...lanes.values()) - (inside < 90 ? 5 : 10),
     lanes,
     clientLine,
+    footnote:
+      footnote > 0
+        ? { x: left, y: clientLine + 3 + (plan.zones.length > 0 ? ADDED.zone : 0), w: right - left, h: footnote }
+        : null,
     clientWay: [entry, { x: EDGE, y: entry.y }, { x: EDGE, y: clientLine }],
   };
 }
@@ -219,6 +229,7 @@ function sidewaysFrame(plan: Plan, { width, height: given, clients, inset = 0, m
     tasksEnd: Math.min(last + pitch, ...lanes.values()) - 7,
     lanes,
     clientLine,
+    footnote: null,
     clientWay: [entry, { x: clientLine, y: entry.y }],
   };
 }

@@ -6,6 +6,16 @@ import { layoutOverview } from './layout.ts';
 const LAPTOP = { width: 1138, height: 402 };
 const firstCard = (snapshot, space = LAPTOP) => layoutOf(snapshot, space).cards.get('node1');
 
+/** Leaves some nodes only so many of their tasks. */
+function withTasksOn(cluster, keeps) {
+  const tasks = cluster.tasks.filter(({ machine }) => !(machine in keeps) || keeps[machine]-- > 0);
+  const machines = cluster.machines.map((one) => ({
+    ...one,
+    containers: one.containers.filter(({ taskId }) => tasks.some(({ id }) => id === taskId)),
+  }));
+  return { ...cluster, tasks, machines };
+}
+
 test.each([
   [5, 'large'],
   [25, 'line'],
@@ -20,15 +30,41 @@ test('tasks without room are counted by service, and the only task of a service 
   expect(tiles.map(({ face }) => face.lines.join(''))).toEqual(['web ×80', 'db.1']);
 });
 
+test('squares stand under the name of their service', () => {
+  const services = [...web(50), { name: 'api', replicas: 15, networks: [] }, { name: 'db', replicas: 1, networks: [] }];
+  const { tiles, headings } = firstCard(testCluster(3, 2, services));
+  expect(headings.map(({ text }) => text)).toEqual(['web', 'api']);
+  expect(tiles[0].face.lines).toEqual(['db.1']);
+});
+
+test('a service that is counted on one node is counted on all', () => {
+  const { cards } = layoutOf(withTasksOn(testCluster(3, 2, web(400)), { node2: 5, node3: 1 }), LAPTOP);
+  const texts = ['node1', 'node2', 'node3'].map((name) => cards.get(name).tiles[0].face.lines[0]);
+  expect(texts).toEqual(['web ×80', 'web ×5', 'web.3']);
+});
+
+test('squares that the managers have given up say so', () => {
+  const cluster = withNode(testCluster(3, 2, web(60)), 'node4', { state: 'down' });
+  expect(layoutOf(cluster, LAPTOP).cards.get('node4').headings).toMatchObject([{ text: 'web · old copies' }]);
+});
+
+test('a count of different services does not look like the count of one', () => {
+  const services = [...'abcdefgh'].map((letter) => ({ name: `${letter}_db`, replicas: 20, networks: [] }));
+  const { tiles } = firstCard(testCluster(3, 7, services), { width: 390, height: 480 });
+  expect(tiles.at(-1).face.lines[0]).toMatch(/^\+\d+ more$/);
+});
+
+test('missed heartbeats keep clear of the networks of a node that runs', () => {
+  const cluster = testCluster(3, 2, web(5));
+  const silence = { heardAt: 0, downAt: cluster.now + 9e6, periods: 3 };
+  const { cards, lanes } = layoutOf(withNode(cluster, 'node4', { silence }), LAPTOP);
+  const { foot, fixtures } = cards.get('node4');
+  expect(fixtures).toMatchObject([{ is: 'missed' }]);
+  expect(foot.y + foot.h).toBeLessThan(Math.min(...lanes.values()) - 4);
+});
+
 test('a node with fewer tasks than a crowded one takes the same size, unless it has very few', () => {
-  const cluster = testCluster(3, 2, web(60));
-  const keeps = { node2: 5, node3: 1 };
-  const tasks = cluster.tasks.filter(({ machine }) => !(machine in keeps) || keeps[machine]-- > 0);
-  const machines = cluster.machines.map((one) => ({
-    ...one,
-    containers: one.containers.filter(({ taskId }) => tasks.some(({ id }) => id === taskId)),
-  }));
-  const { cards } = layoutOf({ ...cluster, tasks, machines }, LAPTOP);
+  const { cards } = layoutOf(withTasksOn(testCluster(3, 2, web(60)), { node2: 5, node3: 1 }), LAPTOP);
   expect(['node1', 'node2', 'node3'].map((name) => cards.get(name).tiles[0].face.size)).toEqual([
     'square',
     'square',

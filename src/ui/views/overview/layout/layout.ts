@@ -1,14 +1,16 @@
 /** Lays out the Overview: a pure function from the model and the stage to boxes. `frame.ts` places the nodes, and this fills them. */
 
+import { groupBy } from '../../../../lib/group-by.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { type CardHead, cardHeads } from '../../parts/card-head.ts';
-import { LINE, TARGET, TILE_SIZES } from '../../parts/sizes.ts';
+import { TARGET, TILE_SIZES } from '../../parts/sizes.ts';
 import type { Tile } from '../../parts/tile.ts';
 import type { NodeModel, OverviewModel } from '../model/model.ts';
+import { countedTiles, type Heading, namedRows, squareTiles } from './crowded-tiles.ts';
 import { type Fixture, fixturesOf } from './fixtures.ts';
 import { type Frame, frameOf, type Space } from './frame.ts';
 import { type PlacedPort, placePorts } from './ports.ts';
-import { compactTiles, namedLayouts, type PlacedTile, sharedQueue, type TileRoom } from './tiles.ts';
+import { namedLayouts, type PlacedTile, sharedQueue, type TileRoom } from './tiles.ts';
 import { placeTray, type Tray } from './tray.ts';
 
 export interface Card {
@@ -16,6 +18,7 @@ export interface Card {
   box: Box;
   head: CardHead;
   tiles: PlacedTile[];
+  headings: Heading[];
   /** The room for one queue of all its tasks, if they are too small for their own. */
   queue: Box | null;
   /** The networks for which it has a rail, innermost first, and the distance between them. Squares have no rails. */
@@ -49,8 +52,8 @@ export function layoutOverview(model: OverviewModel, space: Space, subject: read
   const kept = model.following?.passed ?? subject;
   const filled = (node: NodeModel, index: number, least: number): Filling => {
     const [box, { body }] = [boxes[index]!, heads[index]!];
-    // Missed heartbeats stand on the networks, above the ports, so that they cost the tasks no room.
-    const more = node.session?.missed && !isSideways ? Math.min(LINE + 2, box.y + box.h - TARGET / 2 - tasksEnd) : 0;
+    // The networks pass behind a node that is off, so its missed heartbeats can have their room.
+    const more = node.session?.missed && !node.power && !isSideways ? box.y + box.h - TARGET / 2 - tasksEnd - 2 : 0;
     return fill(node, { ...body, x: box.x + body.x, y: box.y + body.y, h: body.h + more }, least, {
       ...frame,
       model,
@@ -60,12 +63,7 @@ export function layoutOverview(model: OverviewModel, space: Space, subject: read
   };
   const own = model.nodes.map((node, index) => filled(node, index, 0));
   const cards = model.nodes.map((node, index): [string, Card] => {
-    // A fuller node must not look emptier, so a node takes the size of any that has more tasks, up to three times as many.
-    const count = node.tiles.length;
-    const fuller = own.filter(
-      (_, at) => model.nodes[at]!.tiles.length > count && model.nodes[at]!.tiles.length <= 3 * count,
-    );
-    const least = count > 1 ? Math.max(0, ...fuller.map(({ step }) => step)) : 0;
+    const least = Math.max(0, ...own.map(({ step }, at) => (setsSize(model.nodes[at]!, step, node) ? step : 0)));
     const { step: _, ...filling } = least > own[index]!.step ? filled(node, index, least) : own[index]!;
     const box = boxes[index]!;
     return [node.name, { node, box, head: heads[index]!, ports: placePorts(node, box, isSideways), ...filling }];
@@ -74,8 +72,23 @@ export function layoutOverview(model: OverviewModel, space: Space, subject: read
   return { ...frame, model, cards: new Map(cards), tray, inset: space.inset ?? 0 };
 }
 
-/** `step` is the tasks' size: 0 for two lines, 1 for one line, and 2 for squares or counts. */
-type Filling = Pick<Card, 'tiles' | 'queue' | 'rails' | 'railPitch' | 'fixtures' | 'foot'> & { step: number };
+/** The sizes of a card's tasks, from the largest on. */
+const STEP = { large: 0, line: 1, squares: 2, counts: 3 } as const;
+
+/**
+ * Returns true if `node` must not draw its tasks larger than `other` does. A fuller node must not look emptier, and a service that is
+ * squares or a count on one node is so on all. A node that has lost room to its missed heartbeats does not shrink the others.
+ */
+function setsSize(other: NodeModel, step: number, node: NodeModel): boolean {
+  const [count, more] = [node.tiles.length, other.tiles.length];
+  if (count < 2 || other.session?.missed) return false;
+  if (step <= STEP.squares && more > count && more <= 3 * count) return true;
+  const repeated = ({ tiles }: NodeModel): (string | null)[] =>
+    [...groupBy(tiles, ({ serviceId }) => serviceId)].flatMap(([id, all]) => (id && all.length > 1 ? id : []));
+  return step >= STEP.squares && repeated(other).some((id) => repeated(node).includes(id));
+}
+
+type Filling = Omit<Card, 'node' | 'box' | 'head' | 'ports'> & { step: number };
 
 interface Setting extends Pick<Layout, 'model' | 'isSideways'>, Pick<Space, 'measure'> {
   kept: readonly string[];
@@ -104,12 +117,15 @@ function fill(node: NodeModel, body: Box, leastStep: number, { model, isSideways
   for (const layOut of namedLayouts(node.tiles))
     for (const { room, fixtures, foot } of choices) {
       const tiles = node.tiles.length > 0 ? layOut(room) : [];
-      const step = Number(tiles?.[0]?.face.size === 'line');
-      if (tiles && step >= leastStep) return { tiles, queue: null, rails, railPitch, fixtures, foot, step };
+      const step = tiles?.[0]?.face.size === 'line' ? STEP.line : STEP.large;
+      if (tiles && step >= leastStep)
+        return { tiles, headings: [], queue: null, rails, railPitch, fixtures, foot, step };
     }
   const { room, fixtures, foot } = choices.at(-1)!;
   const isKept = ({ ref }: Tile): boolean => kept.includes(ref);
-  const tiles = compactTiles(node.tiles, room, isKept, isSideways && leastStep < 2);
-  const step = tiles.every(({ face, counted }) => face.size === 'line' && !counted) ? 1 : 2;
-  return { tiles, queue: sharedQueue(tiles, room.box), rails: [], railPitch, fixtures, foot, step };
+  const rows = isSideways && leastStep <= STEP.line ? namedRows(node.tiles, room) : null;
+  const squares = !rows && leastStep <= STEP.squares ? squareTiles(node.tiles, room, isKept) : null;
+  const { tiles, headings } = squares ?? { tiles: rows ?? countedTiles(node.tiles, room, isKept), headings: [] };
+  const step = rows ? STEP.line : squares ? STEP.squares : STEP.counts;
+  return { tiles, headings, queue: sharedQueue(tiles, room.box), rails: [], railPitch, fixtures, foot, step };
 }

@@ -93,7 +93,8 @@ export function requestRoute(layout: Layout, request: RequestView, isTraced = tr
   if (!entry) {
     const wire = sender?.wireTo(request.network);
     if (sender && wire) return overNetwork(layout, request, wire, sender.card, request.network, receiver);
-    return sender && failure ? finished(wayFrom(layout, sender.card, sender.placed, 0).slice(0, 2)) : null;
+    const isShown = sender && failure && (isTraced || sender.card.rails.length > 0);
+    return isShown ? finished(wayFrom(layout, sender.card, sender.placed, 0).slice(0, 2)) : null;
   }
   const port = portPoint(layout, entry, request.target.port);
   const source = origin.kind === 'outside' ? undefined : layout.cards.get(origin.machine);
@@ -128,10 +129,18 @@ function overNetwork(
   const line = [...start, level(layout, start.at(-1)!, lane)];
   const endingAt = (card: Card, share: number): RequestRoute =>
     finished([...line, level(layout, onFarEdge(layout, card, share), lane)]);
+  const cards = [...layout.cards.values()];
+  const isOnward = cards.indexOf(from) < cards.indexOf(destination);
   if (failure && from.node.island !== destination.node.island) {
-    const cards = [...layout.cards.values()];
     const side = cards.filter(({ node }) => node.island === from.node.island);
-    return cards.indexOf(from) < cards.indexOf(destination) ? endingAt(side.at(-1)!, 1) : endingAt(side[0]!, 0);
+    return isOnward ? endingAt(side.at(-1)!, 1) : endingAt(side[0]!, 0);
+  }
+  // Nothing gets into a node that is off, so the request ends beside the last one before it that runs.
+  if (!destination.node.power && from.node.power) {
+    const between = isOnward
+      ? cards.slice(0, cards.indexOf(destination))
+      : cards.slice(cards.indexOf(destination)).reverse();
+    return endingAt(between.findLast(({ node }) => node.power)!, isOnward ? 1 : 0);
   }
   if (!receiver) return endingAt(destination, 0.5);
   const wire = receiver.wireTo(network);

@@ -1,11 +1,10 @@
-/** Fills a node's card with its tasks. They take the largest of three sizes that fits, and at last are counted by service. */
+/** Fills a node's card with named tiles of two lines or of one, in files beside their rails. */
 import { groupBy } from '../../../../lib/group-by.ts';
 import type { Box } from '../../../state/geometry.ts';
-import { fitting, rulerOf } from '../../canvas/fit-words.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import { LINE, QUEUE, SMALL_TYPE, TARGET, TILE_SIZES } from '../../parts/sizes.ts';
+import { LINE, QUEUE, TILE_SIZES } from '../../parts/sizes.ts';
 import type { Tile } from '../../parts/tile.ts';
-import { lineWidth, squareFace, squareWidth, type TileFace, tileFace } from '../../parts/tile-face.ts';
+import { lineWidth, type TileFace, tileFace } from '../../parts/tile-face.ts';
 
 export interface PlacedTile {
   tile: Tile;
@@ -108,120 +107,10 @@ function behindQueues(tiles: PlacedTile[] | null, { measure }: TileRoom): Placed
   });
 }
 
-type Unplaced = Omit<PlacedTile, 'box'> & { w: number };
-
-/** Squares, or else counts. A tile that `isKept` is never counted. It keeps its name if it can, and so does the only task of a service. */
-export function compactTiles(
-  tiles: readonly Tile[],
-  { box, measure }: TileRoom,
-  isKept: (tile: Tile) => boolean,
-  mayNameAll = false,
-): PlacedTile[] {
-  const single = (whole: Tile, isNamed = isKept(whole)): Unplaced => {
-    const tile = { ...whole, details: undefined };
-    const w = Math.min(box.w, lineWidth(tile, measure) + TARGET - 4);
-    const face = isNamed && tileFace(tile, 'line', w, measure);
-    return face ? { tile, face, w } : { tile, face: squareFace(tile), w: squareWidth(tile, measure) };
-  };
-  const namings = [
-    ...(mayNameAll ? [() => true] : []),
-    ({ initial }: Tile) => !initial,
-    ({ initial, look }: Tile) => !initial && look !== 'running',
-    () => false,
-  ];
-  for (const isNamed of namings) {
-    const all = tiles
-      .map((tile) => single(tile, isKept(tile) || isNamed(tile)))
-      .sort((a, b) => Number(isSquare(a)) - Number(isSquare(b)) || a.tile.hueIndex - b.tile.hueIndex);
-    // Squares begin a row of their own if they can, so that their numbers are not read as part of a name.
-    const squares = [all.find(isSquare), undefined].map((first) => flowed(all, box, first));
-    const whole = squares.find(({ length }) => length === tiles.length);
-    if (whole) return whole;
-  }
-  // Tasks that are not running come first, so that they are the last to be merged into a count.
-  const groups = [...groupBy(tiles, (tile) => (isKept(tile) ? tile.ref : groupOf(tile))).values()].sort(
-    ([a], [b]) =>
-      Number(isKept(b!)) - Number(isKept(a!)) || Number(a!.look === 'running') - Number(b!.look === 'running'),
-  );
-  for (const [isNamed, namesKept] of [
-    [true, true],
-    [false, true],
-    [false, false],
-  ] as const) {
-    const all = groups.map(([first, ...more]) =>
-      more.length > 0
-        ? countOf([first!, ...more], isNamed, box.w, measure)
-        : single(first!, isNamed || (namesKept && isKept(first!))),
-    );
-    const placed = flowed(all, box);
-    if (placed.length === all.length) return placed;
-    if (isNamed) continue;
-    for (let shown = placed.length; shown >= (namesKept ? Math.max(1, tiles.filter(isKept).length) : 0); shown--) {
-      const withSum = flowed(
-        [...all.slice(0, shown), sumOf(groups.slice(shown).flat(), shown > 0, box.w, measure)],
-        box,
-      );
-      if (withSum.length > shown) return withSum;
-    }
-  }
-  return [];
-}
-
 /** Returns the room below `tiles` for one queue that all of them share, or null if none serves requests or there is no room. */
 export function sharedQueue(tiles: readonly PlacedTile[], room: Box): Box | null {
   const y = Math.max(room.y, ...tiles.map(({ box }) => box.y + box.h)) + 6;
   const h = Math.min(QUEUE.most, room.y + room.h - y);
   const serves = tiles.some(({ tile }) => tile.load === 'server');
   return serves && h >= QUEUE.least && room.w >= QUEUE.leastWidth ? { x: room.x, y, w: room.w, h } : null;
-}
-
-const isSquare = ({ face }: Unplaced): boolean => face.size === 'square';
-
-const groupOf = ({ serviceId, hueIndex, look, outdated }: Tile): string =>
-  `${serviceId} ${hueIndex} ${look} ${outdated}`;
-
-/** Returns a service's name, from the label of one of its tasks. */
-export const serviceLabelOf = ({ label }: Tile): string => label.replace(/\.\d+( → .*)?$/, '');
-
-function countOf(counted: Tile[], isNamed: boolean, room: number, measure: Measure): Unplaced {
-  const tile = counted[0]!;
-  const figure = `×${counted.length}`;
-  const named = tile.serviceId === null ? figure : `${serviceLabelOf(tile)} ${figure}`;
-  const state = tile.version ?? (tile.look === 'running' || tile.look === 'pending' ? '' : tile.states.at(-1));
-  const texts = [
-    ...(isNamed ? [named, figure].flatMap((text) => (state ? `${text} · ${state}` : [])) : []),
-    ...(isNamed ? [named] : []),
-    figure,
-  ];
-  const label = fitting(texts, room, (text) => lineWidth({ label: text }, measure));
-  const isTold = tile.look === 'running' || label?.includes(' · ');
-  if (!label) return { ...sumOf(counted, false, room, measure), tile };
-  const face: TileFace = { size: 'line', lines: [label], type: SMALL_TYPE, icon: isTold ? 'kind' : 'state', state: '' };
-  return { tile, counted, face, w: lineWidth({ label }, measure) };
-}
-
-/** Tasks of several kinds in one figure, which has no service's colour. */
-function sumOf(counted: Tile[], isRest: boolean, room: number, measure: Measure): Unplaced {
-  const text = `${isRest ? '+' : '×'}${counted.length}`;
-  const w = Math.min(room, Math.max(TARGET, Math.ceil(rulerOf(measure, SMALL_TYPE, 700)(text)) + 6));
-  const [first] = counted as [Tile];
-  const isMixed = counted.some((tile) => groupOf(tile) !== groupOf(first));
-  const look = counted.every((tile) => tile.look === first.look) ? first.look : 'running';
-  const tile = isMixed ? { ...first, serviceId: null, hueIndex: -1, outdated: false, look } : first;
-  return { tile, counted, face: { size: 'square', lines: [text], type: SMALL_TYPE, icon: null, state: '' }, w };
-}
-
-/** Places as many as fit, row by row. `opener` begins a new row. */
-function flowed(items: readonly Unplaced[], room: Box, opener?: Unplaced): PlacedTile[] {
-  const { height: h, gap } = TILE_SIZES.square;
-  const placed: PlacedTile[] = [];
-  let { x, y } = room;
-  for (const one of items) {
-    const { w, ...item } = one;
-    if (x + w > room.x + room.w || (one === opener && x > room.x)) [x, y] = [room.x, y + h + gap];
-    if (y + h > room.y + room.h || w > room.w) break;
-    placed.push({ ...item, box: { x, y, w, h } });
-    x += w + gap;
-  }
-  return placed;
 }

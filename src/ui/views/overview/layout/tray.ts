@@ -5,7 +5,8 @@ import type { Measure } from '../../canvas/geometry.ts';
 import { SMALL_TYPE, TILE_SIZES } from '../../parts/sizes.ts';
 import type { Tile } from '../../parts/tile.ts';
 import { lineWidth } from '../../parts/tile-face.ts';
-import { compactTiles, type PlacedTile } from './tiles.ts';
+import { countedTiles } from './crowded-tiles.ts';
+import type { PlacedTile } from './tiles.ts';
 
 export interface Tray {
   box: Box;
@@ -14,7 +15,7 @@ export interface Tray {
 }
 
 const PADDING = 8;
-/** More tasks are squares or a count. */
+/** More tasks are counted. */
 const MOST_NAMED = 3;
 
 /** The title is shortened before a task loses its name. */
@@ -37,7 +38,7 @@ export function placeTray(pending: readonly Tile[], room: Box, measure: Measure)
   const besideNames = pending.length > MOST_NAMED ? undefined : titles.find((title) => widthOf(title) + x <= room.w);
   const title = besideNames ?? titles.find((one) => widthOf(one) + 90 <= room.w) ?? '';
   const box = { x: 0, y: 0, w: Math.min(220, room.w - widthOf(title)), h };
-  const tiles = besideNames ? named : compactTiles(pending, { box, rails: 0, isSideways: false, measure }, () => false);
+  const tiles = besideNames ? named : countedTiles(pending, { box, measure }, () => false);
   const used = Math.max(0, ...tiles.map((one) => one.box.x + one.box.w));
   const start = room.x + room.w - used;
   return {

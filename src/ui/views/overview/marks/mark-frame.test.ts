@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { RequestView } from '../../../../protocol/network-view.ts';
 import type { MessageView } from '../../../../protocol/snapshot.ts';
 import { layoutOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
-import { messageOf } from '../../../../testing/fixtures/ui/snapshots.ts';
+import { messageOf, withMachine } from '../../../../testing/fixtures/ui/snapshots.ts';
 import { standingLabels } from '../labels/standing-labels.ts';
 import { footOf } from '../layout/arcs.ts';
-import { portPoint } from '../layout/routes.ts';
+import { portPoint, requestRoute } from '../layout/routes.ts';
 import { markFrame } from './mark-frame.ts';
 
 const cluster = testCluster(3, 2, web(5));
@@ -89,7 +89,7 @@ describe('requests in the Overview', () => {
 
   it('go from the clients through the dialled port to the task that answered', () => {
     const { sprites, trails } = ended({});
-    expect(sprites).toMatchObject([{ text: '200 OK from web.4' }]);
+    expect(sprites).toMatchObject([{ text: '' }, { text: '200 OK from web.4' }]);
     const { box } = layout.cards.get('node4').tiles[0];
     expect(trails[0].line.at(-1)).toEqual({ x: box.x + box.w, y: box.y + box.h / 2 });
     expect(trails[0].line[0]).toEqual(layout.clientWay[0]);
@@ -99,7 +99,7 @@ describe('requests in the Overview', () => {
   it('fail in front of a node that they never entered', () => {
     const { sprites, trails } = ended({ entered: false, server: null, failure: 'timed out' });
     const [port] = layout.cards.get('node2').ports;
-    expect(sprites).toMatchObject([{ text: '✕ timed out' }]);
+    expect(sprites).toMatchObject([{ text: '✕' }, { text: 'timed out' }]);
     expect(trails[0].line.at(-1)).toEqual({ x: port.x, y: layout.clientLine });
   });
 
@@ -109,9 +109,20 @@ describe('requests in the Overview', () => {
     expect(trails[0].line.at(-1)).toEqual({ x: Math.round(box.x + box.w / 2), y: layout.lanes.get('ingress') });
   });
 
+  it('end before a node that is off, and not in it', () => {
+    const off = layoutOf(withMachine(cluster, 'node5', { power: false }));
+    const request = { origin: { kind: 'outside' }, target: { port: 80 }, entry: 'node2', entered: true };
+    const { line } = requestRoute(off, { ...request, server: null, lostTowards: 'node5', failure: 'timed out' });
+    expect(line.at(-1).x).toBeLessThan(off.cards.get('node5').box.x);
+  });
+
   it('are sampled, with room kept for a failure and for a typed request, whose label comes first', () => {
     const crowd = Array.from({ length: 20 }, () => ({}));
-    const { sprites } = frameOf([], 0, [...crowd, { server: null, failure: 'connection refused' }, { kind: 'typed' }]);
+    const { sprites } = frameOf([], 700_000, [
+      ...crowd,
+      { server: null, failure: 'connection refused' },
+      { kind: 'typed', entry: 'node5' },
+    ]);
     expect(sprites.map(({ key, text }) => [key, text])).toEqual([
       ['request 22', 'GET / → web.4'],
       ['request 1', ''],
@@ -144,6 +155,17 @@ describe('requests in the Overview', () => {
     const chain = [call(3, 2), call(4, 3), {}];
     expect([travelling(1e5, chain), travelling(1.5e6, chain)]).toEqual([['c-web.4'], ['c-web.3']]);
     expect(travelling(1e5, [{ ...call(4, 3), kind: 'typed', isCaused: true }, { kind: 'typed' }])).toEqual(['c-web.4']);
+  });
+
+  it('of the clients are named below their line, where the words cover nothing', () => {
+    const [words] = ended({}).sprites.filter(({ text }) => text);
+    expect(words.at.y - 8).toBeGreaterThan(layout.clientLine);
+  });
+
+  it('leave one cross where several have failed', () => {
+    const lost = { entered: false, server: null, failure: 'timed out' };
+    const { sprites } = frameOf([], 1_900_000, [lost, { ...lost, endedAt: now + 400_000 }]);
+    expect(sprites.filter(({ text }) => text === '✕')).toHaveLength(1);
   });
 
   it('are not drawn long after they ended', () => {
@@ -195,4 +217,11 @@ it('gives only one of two assignments its callout', () => {
   const { sprites, trails } = frameOf(assignments, 200);
   expect(sprites.map(({ text }) => text)).toEqual(['new web.1 → node5', '']);
   expect(trails).toHaveLength(2);
+});
+
+it('draws one dot where several would pile up', () => {
+  const heartbeats = ['node3', 'node4', 'node5'].map((to) =>
+    messageOf('raft.heartbeat', 'node2', to, now - 1000, now - 700),
+  );
+  expect(frameOf(heartbeats).sprites).toHaveLength(1);
 });

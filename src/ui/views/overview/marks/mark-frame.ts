@@ -8,15 +8,16 @@ import { marksAt, nextChange } from '../../canvas/marks/mark.ts';
 import { isOnSession } from '../../canvas/marks/message-looks.ts';
 import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
 import { endingRequestMarks, type RequestMark, requestMarks } from '../../canvas/marks/request-marks.ts';
-import { type MarkFrame, type Moment, placed, type Trail } from '../../canvas/marks/sprite.ts';
+import { type MarkFrame, type Moment, placed, type Sprite, type Trail } from '../../canvas/marks/sprite.ts';
 import type { StandingLabels } from '../labels/label.ts';
-import { placeTravelling, shrunk, type TravellingLabel } from '../labels/travelling-labels.ts';
+import { type Note, placeNote, placeTravelling, shrunk, type TravellingLabel } from '../labels/travelling-labels.ts';
 import { arcOf } from '../layout/arcs.ts';
 import { breakOn } from '../layout/groups.ts';
 import type { Layout } from '../layout/layout.ts';
 import { requestRoute } from '../layout/routes.ts';
 import { COMPONENTS } from '../model/passage.ts';
 import { outcomeText, requestText } from './request-text.ts';
+import { spacedOut } from './spacing.ts';
 
 export interface Setting {
   layout: Layout;
@@ -32,6 +33,8 @@ export interface Setting {
 interface Parts {
   sprite?: TravellingLabel;
   trail?: Trail | false;
+  /** Words that have a place of their own. */
+  note?: Sprite & Note;
 }
 
 const MOST_WITH_LABELS = 5;
@@ -63,7 +66,7 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
     ...shownMessages.map((mark) => faded(messageParts(mark, setting, moment), isFocused && mark.isRoutine)),
     passageParts(setting, moment, shownMessages),
     ...withOneLabel(marksAt(requests, now), layout).map((mark) =>
-      faded(requestParts(mark, layout, moment), isFocused && !mark.isLabelled),
+      faded(requestParts(mark, setting, moment), isFocused && !mark.isLabelled),
     ),
   ];
   const all = parts.flatMap(({ sprite }) => sprite ?? []);
@@ -77,10 +80,15 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const labelled = sprites.filter(({ text = '' }) => text.length > 1);
   // Two labels may run into each other at any time.
   const mayCollide = labelled.length > 1 && labelled.some(({ glide }) => glide);
+  const notes = isBusy || speaking ? [] : parts.flatMap(({ note }) => note ?? []).slice(0, 1);
+  const occupied = [...labels.occupied, ...notes.map(({ box }) => box)];
   // On its side, the arcs have no room for words, which then stand in the first line.
   const lane = { ...labels.bounds, h: layout.isSideways ? layout.title.h : (layout.boxes[0]?.y ?? 0) };
   return {
-    sprites: [...placeTravelling(sprites, { labels, measure, lane })],
+    sprites: [
+      ...spacedOut(placeTravelling(sprites, { labels: { ...labels, occupied }, measure, lane }), moment),
+      ...notes,
+    ],
     trails: parts.flatMap(({ trail }) => trail || []),
     changesAt: mayCollide ? now : nextChange([...messages, ...requests], now),
   };
@@ -185,17 +193,20 @@ function passageParts({ layout, theme }: Setting, { snapshot }: Moment, marks: r
   };
 }
 
-function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts {
+function requestParts(mark: RequestMark, { layout, measure, hasChosenRequest }: Setting, moment: Moment): Parts {
   const { key, request, isLabelled, waitsFor } = mark;
   // A bare cross or a red way would blame the network, which has delivered this request.
   const hasFailed = mark.hasFailed && !request.overloaded;
-  const route = requestRoute(layout, request, isLabelled);
+  // The clients' steady traffic is not the caption's subject, so it gets no callout where its words have a line of their own.
+  const footnote = request.kind === 'load' && !hasChosenRequest ? layout.footnote : null;
+  const isCallout = isLabelled && !footnote;
+  const route = requestRoute(layout, request, isCallout);
   if (!route) return {};
   const { line, target } = route;
   const { isStill } = moment;
   const isThere = mark.phase === 'rests' || isStill;
   // A label ends at the foot of the task's wire, where it does not cover the task.
-  const reach = Math.min(lengthOf(line), isLabelled || hasFailed ? route.labelledFor : Number.POSITIVE_INFINITY);
+  const reach = Math.min(lengthOf(line), isCallout || hasFailed ? route.labelledFor : Number.POSITIVE_INFINITY);
   const end = reach / (lengthOf(line) || 1);
   const place = isStill
     ? { at: pointAlong(line, hasFailed ? reach : Math.min(reach, route.labelledFor) - STILL_LEAD) }
@@ -218,7 +229,16 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
     text: isThere && hasFailed ? `✕ ${port}${outcome}`.trim() : label,
     ...place,
   };
-  if (!isLabelled) return { sprite: sprite.text === '✕' ? shrunk(sprite) : sprite };
   const className = `overview-trail${hasFailed ? ' failed' : ''}${kind === 'typed' ? ' typed' : ''}`;
-  return { sprite, trail: { key, line, className, data: { layer: 'network' } } };
+  const trail = isLabelled && { key, line, className, data: { layer: 'network' } };
+  const { text = '', data } = sprite;
+  if (text.length <= 1) return { sprite: shrunk(sprite), trail };
+  if (!footnote) return { sprite, trail };
+  const door = line.findLast(({ y }) => y === layout.clientLine) ?? line[0]!;
+  const shape = {
+    key: `words ${key}`,
+    className: `overview-traffic${isThere && mark.hasFailed ? ' failed' : ''}`,
+    data,
+  };
+  return { sprite: shrunk(sprite), trail, note: { ...shape, ...placeNote(text, door, footnote, measure) } };
 }

@@ -1,0 +1,27 @@
+/** Keeps dots and crosses from piling up. */
+import type { Point } from '../../../state/geometry.ts';
+import { shownFor } from '../../canvas/marks/mark.ts';
+import { type Moment, placed, type Sprite } from '../../canvas/marks/sprite.ts';
+
+/** The least distance between the centres of two marks, and between those of two crosses. */
+const SPACING = { marks: 24, crosses: 48 } as const;
+/** Two dots that are apart again after this time on screen only pass each other. Hiding one would make it flicker. */
+const PASSING_MS = 150;
+
+const isCross = ({ text }: Sprite): boolean => text === '✕';
+
+/** Leaves out each dot or cross that is too close to a more important mark: a callout, a cross, or an earlier one of its kind. */
+export function spacedOut(sprites: readonly Sprite[], moment: Moment): Sprite[] {
+  const later = { ...moment, now: moment.now + shownFor(PASSING_MS, moment.speed) };
+  const soon = ({ at, glide }: Sprite): Point =>
+    glide && moment.isPlaying ? placed(glide.mark, glide.line, later).at : at;
+  const crowds = (a: Sprite, b: Sprite): boolean => {
+    const least = isCross(a) && isCross(b) ? SPACING.crosses : SPACING.marks;
+    const areClose = (one: Point, other: Point): boolean => Math.hypot(one.x - other.x, one.y - other.y) < least;
+    return areClose(a.at, b.at) && areClose(soon(a), soon(b));
+  };
+  const kept = sprites.filter(({ text = '' }) => text.length > 1);
+  for (const sprite of [...sprites.filter(isCross), ...sprites.filter(({ text }) => !text)])
+    if (!kept.some((other) => crowds(sprite, other))) kept.push(sprite);
+  return sprites.filter((sprite) => kept.includes(sprite));
+}
