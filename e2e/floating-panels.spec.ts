@@ -20,6 +20,18 @@ test('the inspector leaves its node, Services and Clients in sight', async ({ sw
   }
 });
 
+test('the edge of the inspector cuts no word of the picture in two', async ({ swarm }) => {
+  await swarm.open();
+  const title = swarm.stage.locator('[data-raft-title]');
+  await swarm.clickOn('machine:node5');
+  await expect(swarm.selected).toHaveText('node5');
+  expect(await overlaps(swarm.inspector, title)).toBe(true);
+  await expect(title).toHaveCSS('opacity', '0');
+  await expect(swarm.card('node5').getByText('node5')).toHaveCSS('opacity', '1');
+  await swarm.page.keyboard.press('Escape');
+  await expect(title).toHaveCSS('opacity', '1');
+});
+
 test('History is as tall as its content, and scrolls once it has the height of the stage @long', async ({ swarm }) => {
   await swarm.open('./?view=raft');
   await swarm.openHistory();

@@ -1,7 +1,7 @@
 /** The layout for a wide window. The stage keeps its size: the dock and the panels open over it. */
 
 import { t } from '@lingui/core/macro';
-import { type CSSProperties, Suspense } from 'react';
+import { type CSSProperties, Suspense, useRef } from 'react';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { card } from '../components/surfaces.ts';
 import { useHasLesson, useHasSheet } from '../state/activity/activity.ts';
@@ -16,6 +16,7 @@ import { useMedia, useWindowHeight } from '../state/hooks.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { useTerminalTextSize } from '../state/terminal-text-size.ts';
 import { ColumnLoading } from './column-loading.tsx';
+import { useCoveredText } from './covered-text.ts';
 import { Dock } from './dock.tsx';
 import { dockHeights, LEAST_PICTURE, SCROLLING_PAGE } from './dock-height.ts';
 import { FloatingPanel } from './floating-panel.tsx';
@@ -39,6 +40,8 @@ export function Desktop() {
   const isTesting = useFailureTest((state) => state.isOpen);
   const isInspecting = useCluster((state) => state.isInspecting);
   const hasPanel = useSidePanel((state) => state.historyOpen) || isInspecting || isTesting;
+  const area = useRef<HTMLDivElement>(null);
+  useCoveredText(area, hasPanel || covered > 0);
   return (
     <div
       className="flex h-dvh flex-col overflow-hidden scrolling:h-(--page) scrolling:flex-none scrolling:overflow-clip"
@@ -50,7 +53,11 @@ export function Desktop() {
       <div className="relative flex min-h-0 flex-1">
         <GuideColumn />
         <div data-control="cluster" className="flex min-w-0 flex-1 flex-col">
-          <div className="relative flex min-h-0 flex-1" style={{ '--covered': `${covered}px` } as CSSProperties}>
+          <div
+            ref={area}
+            className="relative flex min-h-0 flex-1"
+            style={{ '--covered': `${covered}px` } as CSSProperties}
+          >
             <main
               className="flex min-h-0 min-w-0 flex-1"
               data-beside-lesson={hasLesson || undefined}

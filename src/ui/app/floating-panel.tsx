@@ -34,6 +34,7 @@ export function FloatingPanel(): JSX.Element {
       ref={panel}
       aria-label={t`Inspector`}
       data-control="cluster"
+      data-floating-panel
       style={{ width, ...place }}
       className={`absolute top-15 z-20 flex max-h-[max(224px,100%-64px-var(--covered))] min-h-14 max-w-[min(42vw,100%-24px)] flex-col low:top-13 low:max-h-[max(224px,100%-56px-var(--covered))] ${floatingCard}`}
     >
