@@ -36,7 +36,7 @@ export function FloatingPanel(): JSX.Element {
       data-control="cluster"
       data-floating-panel
       style={{ width, ...place }}
-      className={`absolute top-15 z-20 flex max-h-[max(224px,100%-64px-var(--covered))] min-h-14 max-w-[min(42vw,100%-24px)] flex-col low:top-13 low:max-h-[max(224px,100%-56px-var(--covered))] ${floatingCard}`}
+      className={`absolute top-15 z-20 flex max-h-[calc(100%-64px-var(--covered))] min-h-14 max-w-[min(42vw,100%-24px)] flex-col low:top-13 low:max-h-[calc(100%-56px-var(--covered))] ${floatingCard}`}
     >
       <Splitter
         name={t`Width of the inspector`}
@@ -48,8 +48,8 @@ export function FloatingPanel(): JSX.Element {
         onChange={(inspectorWidth) => useSidePanel.setState({ inspectorWidth })}
         className={isLeft ? '-right-1' : 'left-0'}
       />
-      {/* A list of events ignores the size of its rows, which here has to count. */}
-      <div className="relative flex min-h-0 flex-col overflow-hidden rounded-[inherit] [&_.contain-strict]:contain-content">
+      {/* A list of events ignores the size of its rows, which here has to count. In little room, the inspector scrolls as a whole. */}
+      <div className="relative flex min-h-0 flex-col overflow-x-hidden overflow-y-auto rounded-[inherit] *:data-selection:min-h-56 [&_.contain-strict]:contain-content">
         <Suspense fallback={null}>
           <ErrorBoundary resetKey={selection}>
             <SidePanel />
