@@ -33,7 +33,7 @@ export function standingLabels(layout: Layout, measure: Measure, flags: readonly
   return { all, occupied: [...objects, ...off, ...all.filter(({ kind }) => kind !== 'cross')], bounds };
 }
 
-const avoidsLines = ({ kind }: Wish): boolean => kind === 'belief' || kind === 'rank' || kind === 'mark';
+const avoidsLines = ({ kind }: Wish): boolean => kind === 'belief' || kind === 'mark';
 
 /** Returns the arcs as closely spaced points, and the band of the lanes. */
 function linesOf(layout: Layout): Box[] {

@@ -71,7 +71,7 @@ function* placesOf(sprite: TravellingLabel, at: Point, room: LabelRoom, isPassin
   if (!text) return;
   const box = boxAt(sprite, at, room);
   if (isPassing) return yield* around(box, 0, 8);
-  if (text === '✕') return yield* around(box, 12, 12);
+  if (text === '✕') return yield* around(box, 12, 24);
   if (!way) return yield* isOptional ? around(box, 96, 8) : around(box, 80, 48);
   for (const place of around(box, 80, 52)) if (within(place, room.lane).y === place.y) yield place;
   for (const place of along(way, 0.5, { ...box, text })) yield within(place, room.lane);

@@ -82,7 +82,13 @@ export function squareTiles(
         return { tiles: placed.filter((one) => 'face' in one), headings: placed.filter((one) => 'text' in one) };
     }
   }
-  return null;
+  // The tasks of a single service are not mistaken for others, so they give up their heading before their Kill buttons.
+  const bare = flowed(
+    tiles.map((tile) => square(tile, room.measure)),
+    room.box,
+  );
+  const isOneRun = tiles.every((tile) => tile.initial && !isOld(tile) && tile.serviceId === tiles[0]!.serviceId);
+  return isOneRun && bare.length === tiles.length ? { tiles: bare, headings: [] } : null;
 }
 
 /** If even the shortest heading is too wide, the squares' colour has to tell their service. */

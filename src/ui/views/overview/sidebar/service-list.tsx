@@ -17,15 +17,13 @@ export function ServiceList({
   details: { slots, hasImage, isTight, isOverfull = false },
 }: Props): JSX.Element {
   const failing = useFailingServices();
-  const groups = groupServices(services);
-  // In a tight list, the only title gives its room to a row.
-  const titleClass =
-    isTight && groups.filter(({ title }) => title).length === 1 ? 'sr-only' : 'px-1.5 text-small text-t3 wrap-anywhere';
+  // In a tight list, the titles give their room to a row, unless they tell several stacks apart.
+  const hidesTitles = isTight && new Set(services.flatMap(({ stack }) => stack || [])).size === 1;
   return (
     <div className="min-h-0 overflow-y-auto px-1">
-      {groups.map(({ key, title, services: members }) => (
+      {groupServices(services).map(({ key, title, services: members }) => (
         <div key={key}>
-          {title && <h3 className={titleClass}>{title}</h3>}
+          {title && <h3 className={hidesTitles ? 'sr-only' : 'px-1.5 text-small text-t3 wrap-anywhere'}>{title}</h3>}
           <ul aria-label={title || undefined}>
             {members.map(({ service, label }) => (
               <ServiceRow
