@@ -63,7 +63,7 @@ export function portsOf(machine: MachineView, snapshot: Snapshot): Ports {
   return { ports: sorted, hostPorts, lackingPorts: [...new Set(lacking)] };
 }
 
-export function networksOf({ networks = [], network }: Snapshot): NetworkModel[] {
+export function networksOf({ networks = [], network, machines }: Snapshot): NetworkModel[] {
   const known = new Map<string, { name: string; ingress: boolean; isOverlay: boolean }>();
   for (const { id, name, ingress, driver } of networks)
     known.set(id, { name, ingress, isOverlay: driver === 'overlay' });
@@ -72,7 +72,15 @@ export function networksOf({ networks = [], network }: Snapshot): NetworkModel[]
   const all = [...known].map(([id, facts]) => ({ id, ...facts }));
   const stacks = new Map(networks.map(({ id, stack }) => [id, stack]));
   const drawn = all.filter(({ ingress, isOverlay }) => ingress || isOverlay);
-  const labels = shortNames(drawn.map(({ id, name }) => ({ id, name, stack: stacks.get(id) ?? null })));
+  // Without a manager, only the containers' names tell a network's stack. A longer label would move the nodes.
+  const stackByName = (name: string): string | null => {
+    const [stack] = name.split('_');
+    const isInStack = machines.some(({ containers }) => containers.some((one) => one.name.startsWith(`${stack}_`)));
+    return isInStack ? stack! : null;
+  };
+  const labels = shortNames(
+    drawn.map(({ id, name }) => ({ id, name, stack: stacks.has(id) ? (stacks.get(id) ?? null) : stackByName(name) })),
+  );
   const isEncrypted = (id: string): boolean =>
     networks.some((one) => one.id === id && one.encrypted) ||
     (network?.overlays ?? []).some((one) => one.network === id && one.encrypted);
