@@ -109,3 +109,15 @@ test("a phone shows all of the caption's buttons @long", async ({ swarm, page })
   for (const name of ['Follow a failed request', 'Faults'])
     await expect(button(page, name)).toBeInViewport({ ratio: 1 });
 });
+
+test('two killed nodes are one story, whose second line says why voting fails', async ({ swarm }) => {
+  const { page, caption } = swarm;
+  await swarm.open('./?start=voting-app&visitors');
+  await swarm.advance(20);
+  await button(page, 'Kill node5').click();
+  await swarm.advance(1);
+  await button(page, 'Kill node4').click();
+  await swarm.advance(8);
+  await expect(caption).toHaveText('node5 and node4 are powered off. Voting fails, because redis.1 was on node4.');
+  await expect(page.getByRole('list', { name: 'Steps' })).toContainText(/node5.*node4/);
+});

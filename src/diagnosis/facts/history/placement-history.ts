@@ -38,6 +38,8 @@ export interface Batch {
   unready: Set<string>;
   /** The nodes of the tasks that it replaces. */
   origins: Set<string>;
+  /** Some of its tasks replace none. */
+  hasNewSlots: boolean;
 }
 
 /** Decisions that follow each other faster than this belong to one action. */
@@ -80,6 +82,7 @@ export class PlacementHistory {
     if (before?.failure && !task?.isOfUpdate) return;
     const batch = this.#batchFor(event);
     if (before?.node) batch.origins.add(before.node);
+    batch.hasNewSlots ||= !before;
     this.#count(batch, event);
   }
 
@@ -126,6 +129,7 @@ function emptyBatch(first: EventRef): Batch {
     mostCandidates: 0,
     unready: new Set(),
     origins: new Set(),
+    hasNewSlots: false,
   };
 }
 

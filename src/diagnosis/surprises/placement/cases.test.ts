@@ -36,6 +36,12 @@ const CASES: { name: string; start?: string; moves: string[]; says: RegExp | nul
     says: /Ready and Active/,
   },
   { name: 'the last node after a loss', start: '1+1', moves: [...web(8), '!power-off node2', 'wait 40'], says: null },
+  {
+    name: 'a scale-up right after the drain',
+    start: '1+1',
+    moves: [...web(2), ...set('drain', 2), docker('service scale -d web=9'), 'wait 20'],
+    says: /went to node1, the only node that was not drained or paused/,
+  },
   { name: 'the last node after a drain', start: '1+1', moves: [...web(8), ...set('drain', 2), 'wait 20'], says: null },
   {
     name: 'a node that was away',

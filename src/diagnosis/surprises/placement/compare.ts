@@ -4,7 +4,7 @@
  * the scheduler's record for four in five of the tasks.
  *
  * It appears once the action has placed all its tasks, so that its figures hold still. The newest action comes first. It is
- * no surprise while no other node could take a task: in a swarm of one, or beside nodes that are Down or were just drained.
+ * no surprise while no other node could take a task: in a swarm of one, beside nodes that are Down, or if all come from drained ones.
  *
  * Limits: without one common cause there is no surprise. In a turn too large to trace in full, a decision without detail
  * counts like the traced one before it, and only the first 64 rejected nodes are known.
@@ -53,12 +53,12 @@ function surpriseOf(batch: Batch, situation: Situation): PlacementSurprise | nul
   };
 }
 
-function onOneNode({ nodes: shares, whole, origins }: Batch, nodes: readonly NodeView[]): Crowding | null {
+function onOneNode({ nodes: shares, whole, origins, hasNewSlots }: Batch, nodes: readonly NodeView[]): Crowding | null {
   const least = NEARLY_ALL * whole.count;
   for (const [name, share] of shares) {
     const support = share.count >= least && commonCause(share, least);
     const isAlternative = ({ machine, state, availability }: NodeView): boolean =>
-      machine !== name && state === 'ready' && (availability === 'active' || !origins.has(machine));
+      machine !== name && state === 'ready' && (availability === 'active' || hasNewSlots || !origins.has(machine));
     if (support && nodes.some(isAlternative)) return { nodes: [name], count: share.count, support };
   }
   return null;
