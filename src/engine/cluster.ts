@@ -60,10 +60,10 @@ import { complete, type Progress } from './progress.ts';
 import { countMove, finishMove } from './raft-moves.ts';
 import { referenceManager, shownManager } from './reference-manager.ts';
 import type { Image } from './runtime/container.ts';
+import { DataLedger, type DataLedgerState } from './runtime/data-ledger.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
 import { familiarName, imageOf, initialRegistry, parseReference } from './runtime/registry.ts';
-import { DataLedger, type DataLedgerState } from './runtime/slot-data/data-ledger.ts';
 import { httpGet } from './runtime/sockets.ts';
 import {
   type HighlightState,

@@ -15,13 +15,18 @@ interface Common {
   readonly event: EventId;
   /** The names of the services that it is about. */
   readonly services: readonly string[];
+  /** The id of the finding that is the cause, if one is. */
+  readonly finding?: string;
 }
 
 /** Why requests that used to be answered are not. `tasks` is empty if a service has several, or tasks without a number. */
 export type RequestsCause =
   /** All tasks of the services are on nodes that have failed or are cut off, or are paused. */
   | { readonly is: 'lost' | 'cut-off' | 'paused'; readonly tasks: readonly string[]; readonly nodes: readonly string[] }
-  | { readonly is: 'no-task' | 'no-replicas' }
+  /** `no-leader`: their tasks have ended, and nobody replaces them. */
+  | { readonly is: 'no-task' | 'no-replicas' | 'no-leader' }
+  /** Their new tasks are Pending. `nodes` meet their constraints, and are unavailable. */
+  | { readonly is: 'no-node'; readonly nodes: readonly string[] }
   /** The service's connection to `target` has been silent since that task's node went away. */
   | { readonly is: 'hung'; readonly target: string; readonly node: string }
   /** The services have working tasks, but some requests go through these absent nodes. `isOnly`: no others fail. */
@@ -38,12 +43,10 @@ export interface RequestsSurprise extends Common {
   /** With `uncounted`, a plural noun such as `votes`. */
   readonly items?: string;
   readonly cause: RequestsCause;
-  /** The id of the finding that is the cause, if one is. */
-  readonly finding?: string;
 }
 
 /** `task` is the most telling of those that differ. For a global task, it is the service's name. */
-export interface RunningTasksSurprise extends Common {
+export interface DifferentTasksSurprise extends Common {
   readonly is: 'running-tasks';
   /** `twice`: its old copy runs on a node that is Down. `unreplaced`: it has died while the swarm has no leader. */
   readonly difference: 'twice' | 'unreplaced';
@@ -52,6 +55,17 @@ export interface RunningTasksSurprise extends Common {
   /** The nodes of the old copies, or of the dead tasks. */
   readonly nodes: readonly string[];
 }
+
+/** A service stays below its desired count, because its new tasks find no node or cannot start there. */
+export interface MissingTasksSurprise extends Common {
+  readonly is: 'running-tasks';
+  readonly difference: 'too-few';
+  readonly running: number;
+  readonly desired: number;
+  readonly obstacle: 'no-node' | 'rejected';
+}
+
+export type RunningTasksSurprise = DifferentTasksSurprise | MissingTasksSurprise;
 
 export interface StoredDataSurprise extends Common {
   readonly is: 'stored-data';

@@ -3,8 +3,7 @@ import type { Finding } from '../../protocol/finding.ts';
 import type { Surprise } from '../../protocol/surprise.ts';
 import { subjectOf, wordsOf } from '../findings/finding-words.ts';
 import { verdictText } from '../stories/noticed-words.ts';
-import { resultText } from '../surprises/requests/words.ts';
-import { surpriseText } from '../surprises/surprise-words.ts';
+import { resultText, surpriseText } from '../surprises/surprise-words.ts';
 import type { CaptionText } from '../words/wording.ts';
 import type { CaptionChoice } from './caption-choice.ts';
 import { speakerOf } from './finding-caption.ts';
@@ -25,9 +24,7 @@ export function withSecondLine(
 }
 
 function withSurprise(text: CaptionText, surprise: Surprise, finding: Finding | undefined): CaptionText {
-  const isOwn = (name = ''): boolean => surprise.services.includes(name);
-  const isResult =
-    surprise.is === 'requests' && finding && (surprise.finding === finding.id || isOwn(finding.subject.name));
+  const isResult = finding && (surprise.finding === finding.id || surprise.services.includes(finding.subject.name));
   const sentence = isResult ? resultText(surprise) : surpriseText(surprise);
   return text.keepsReason ? withThirdSentence(text, sentence) : { ...text, rest: sentence };
 }

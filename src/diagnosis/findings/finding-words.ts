@@ -8,16 +8,18 @@ import { remedyText } from '../words/findings/remedy-text.ts';
 import { servicePs } from '../words/findings/service-words.ts';
 import type { FindingWords, Prevention, Words } from '../words/findings/words.ts';
 import * as allWords from './all-words.ts';
-import { TRAITS, toldAs } from './finding-traits.ts';
+import { allowsRecovery, TRAITS, toldAs } from './finding-traits.ts';
 import { causeOf } from './relations.ts';
 
 const WORDS: { [Code in FindingCode]: Words<Code> } = allWords;
+
+type CaptionLines = Omit<NonNullable<FindingWords['caption']>, 'recovered'>;
 
 type ShownWords = Record<'symptom' | 'cause' | 'details' | 'command' | 'remedy', string> & {
   host?: string;
   misfit?: string;
   fix?: FindingWords['fix'];
-  caption?: FindingWords['caption'];
+  caption?: CaptionLines;
 };
 
 /** `findings` are all current ones. */
@@ -38,10 +40,15 @@ export function wordsOf(finding: Finding, findings: readonly Finding[]): ShownWo
     host,
     remedy,
     ...(misfit && { misfit }),
-    ...(caption && { caption }),
+    ...(caption && { caption: captionNow(caption, findings) }),
     ...(fix && !findings.some(({ code }) => code === 'quorum-lost') && { fix }),
   };
 }
+
+const captionNow = (
+  { recovered, ...lines }: NonNullable<FindingWords['caption']>,
+  findings: readonly Finding[],
+): CaptionLines => (recovered && findings.every(allowsRecovery) ? { ...lines, rest: recovered } : lines);
 
 export function remedyOf(finding: Finding, findings: readonly Finding[]): Step[] {
   const steps = stepsOf(ownWords(finding, findings).remedy).map((step) =>

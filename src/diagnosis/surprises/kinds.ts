@@ -13,11 +13,16 @@ interface Kind {
 const KINDS = {
   all: { rank: 1, isPresent: true, follows: 'any-story' },
   // Data is not lost while the old copy of its task still runs.
-  'running-tasks': { rank: 2, isPresent: true, follows: 'own-story' },
+  twice: { rank: 2, isPresent: true, follows: 'own-story' },
+  unreplaced: { rank: 2, isPresent: true, follows: 'own-story' },
   uncounted: { rank: 3, isPresent: true, follows: 'own-story' },
   'stored-data': { rank: 4, isPresent: false, follows: 'own-story' },
   some: { rank: 5, isPresent: true, follows: 'own-recap' },
-  placement: { rank: 6, isPresent: false, follows: 'own-story' },
+  'too-few': { rank: 6, isPresent: true, follows: 'own-recap' },
+  placement: { rank: 7, isPresent: false, follows: 'own-story' },
 } as const satisfies Record<string, Kind>;
 
-export const kindOf = (surprise: Surprise): Kind => KINDS[surprise.is === 'requests' ? surprise.effect : surprise.is];
+export function kindOf(surprise: Surprise): Kind {
+  if (surprise.is === 'requests') return KINDS[surprise.effect];
+  return KINDS[surprise.is === 'running-tasks' ? surprise.difference : surprise.is];
+}

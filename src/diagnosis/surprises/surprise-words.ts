@@ -1,8 +1,8 @@
 /** Says a surprise in one sentence, which includes its cause. */
 import type { Surprise } from '../../protocol/surprise.ts';
 import { placementText } from './placement/words.ts';
-import { requestsText } from './requests/words.ts';
-import { runningTasksText } from './running-tasks/words.ts';
+import { requestsResultText, requestsText } from './requests/words.ts';
+import { runningTasksText, shortageText } from './running-tasks/words.ts';
 import { storedDataText } from './stored-data/words.ts';
 
 export function surpriseText(surprise: Surprise): string {
@@ -16,4 +16,12 @@ export function surpriseText(surprise: Surprise): string {
     case 'placement':
       return placementText(surprise);
   }
+}
+
+/** Says it below the headline of its cause, or of the same service. */
+export function resultText(surprise: Surprise): string {
+  if (surprise.is === 'requests') return requestsResultText(surprise);
+  return surprise.is === 'running-tasks' && surprise.difference === 'too-few'
+    ? shortageText(surprise)
+    : surpriseText(surprise);
 }

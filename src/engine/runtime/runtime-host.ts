@@ -5,11 +5,11 @@ import type { StoreReader } from '../store/store.ts';
 import type { Container, HostFolder, Image, LogLine, Volume } from './container.ts';
 import type { FileTree } from './container-files.ts';
 import type { ContainerNetwork } from './container-network.ts';
+import type { DataLedger } from './data-ledger.ts';
 import type { ImageLibrary } from './image-library.ts';
 import type { OutsideStorage } from './outside-storage.ts';
 import type { ProcessNetwork } from './program.ts';
 import type { RegistryUsers } from './registry-access.ts';
-import type { DataLedger } from './slot-data/data-ledger.ts';
 import type { WiringSource } from './wiring.ts';
 
 export type RuntimeError = { kind: 'not-found' | 'conflict' | 'invalid' | 'no-space'; message: string };

@@ -4,7 +4,6 @@ import { absenceRemedy, mayStillRunText, silenceCause, stillRunningText } from '
 import { outageReason } from '../../words/findings/outage-text.ts';
 import { type FindingWords, sentences, type Words } from '../../words/findings/words.ts';
 import { listOf } from '../../words/wording.ts';
-import { allowsRecovery } from '../finding-traits.ts';
 
 export const words: Words<'node-down'> = ({ subject: { name: node }, figures }, cause, findings) => {
   const { outage, role, agent, isVoting, isRepaired, stillRunning, listed, otherLeader } = figures;
@@ -39,13 +38,13 @@ function captionOf(
     a.localeCompare(b, 'en', { numeric: true }),
   );
   const nodes = listOf(names);
-  const hasRecovered = down.some((one) => one.figures.listed > 0) && findings.every(allowsRecovery);
+  const hadTasks = down.some((one) => one.figures.listed > 0) && !figures.mayStillRun;
   return {
     ...(names.length > 1 && {
       lead: t`${nodes} are marked Down.`,
       rest: t`Their heartbeats stopped reaching the leader.`,
     }),
-    ...(hasRecovered && { rest: t`The swarm has recovered: its services run on the other nodes.` }),
+    ...(hadTasks && { recovered: t`The swarm has recovered: its services run on the other nodes.` }),
     ...(figures.mayStillRun && { rest: leftOnNodeText(node, findings) }),
   };
 }

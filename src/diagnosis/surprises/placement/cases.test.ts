@@ -47,13 +47,13 @@ const CASES: { name: string; start?: string; moves: string[]; says: RegExp | nul
     name: 'a node that was away',
     start: '1+1',
     moves: ['!power-off node2', 'wait 30', ...web(4), '!power-on node2', 'wait 30'],
-    says: /^All 4 new tasks went to node1, the only node that was Ready\.$/,
+    says: /^All 4 new tasks went to node1, the only node that was Ready then\.$/,
   },
   {
     name: 'two nodes that were away',
     start: '1+3',
     moves: [...faults('power-off', 3, 4), 'wait 30', ...web(6), ...faults('power-on', 3, 4), 'wait 30'],
-    says: /^All 6 new tasks went to node1 and node2, because no other node was Ready\.$/,
+    says: /^All 6 new tasks went to node1 and node2, because no other node was Ready then\.$/,
   },
   {
     name: 'reservations',
@@ -139,7 +139,7 @@ const CASES: { name: string; start?: string; moves: string[]; says: RegExp | nul
       ...faults('cable-mend', 1, 4, 5),
       'wait 40',
     ],
-    says: /^All \d+ new tasks went to .*(reconnected|Ready)\.$/,
+    says: /^All \d+ new tasks went to .*(reconnected|Ready then)\.$/,
   },
 ];
 

@@ -16,7 +16,7 @@ function oneNodeText(tasks: string, node: string, { cause, services }: Placement
     case 'reconnected':
       return t`${tasks} went to ${node}, the only node that had reconnected.`;
     case 'ready':
-      return t`${tasks} went to ${node}, the only node that was Ready.`;
+      return t`${tasks} went to ${node}, the only node that was Ready then.`;
     case 'active':
       return t`${tasks} went to ${node}, the only node that was not drained or paused.`;
     case 'available':
@@ -46,6 +46,6 @@ function severalNodesText(tasks: string, { cause, nodes: names }: PlacementSurpr
   const nodes = names.length > NAMED_NODES ? plural(names.length, { one: '# node', other: '# nodes' }) : listed(names);
   if (cause.is === 'reconnected') return t`${tasks} went to ${nodes}, because no other node had reconnected.`;
   return cause.is === 'ready'
-    ? t`${tasks} went to ${nodes}, because no other node was Ready.`
+    ? t`${tasks} went to ${nodes}, because no other node was Ready then.`
     : t`${tasks} went to ${nodes}, because no other was Ready and Active.`;
 }

@@ -41,6 +41,17 @@ testSentences([
     ['!port-close node4 4789/udp', 'wait 3', '!power-off node2', 'wait 12'],
     /^.* Voting fails, because a firewall on node4 drops packets/,
   ),
+  voting(
+    'a store is killed after the quorum was lost',
+    ['!power-off node2', '!power-off node3', 'wait 10', docker('kill $(docker ps -q)', 4), 'wait 20'],
+    /^.* Voting fails, because only a leader could replace the tasks of redis/,
+  ),
+  {
+    name: 'the new task of an application waits for a database that cannot move',
+    start: 'blog',
+    moves: [...VISITORS, docker('node update --availability drain node2'), 'wait 2', '!power-off node3', 'wait 10'],
+    says: /^.* Visits fail, because a constraint ties blogstack_db to node2/,
+  },
   voting('one of two replicas dies', ['!power-off node5', 'wait 30'], /^The swarm has recovered/, /does not answer/),
   {
     name: 'the services behind a dead gateway are not blamed, and no manager is needed',

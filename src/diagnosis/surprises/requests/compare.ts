@@ -2,6 +2,7 @@
  * Compares the requests that used to be answered with those that are now. It follows the recorded connections from the clients to
  * the first service that cannot answer. A service that has never answered is no surprise, and overload has its own findings.
  */
+import { groupBy } from '../../../lib/group-by.ts';
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
 import type { RequestsSurprise } from '../../../protocol/surprise.ts';
 import { latest } from '../../facts/history/event-ref.ts';
@@ -14,16 +15,20 @@ import { causeOf, type Outage, outageOf, type Unanswered } from './outage.ts';
 import { uncountedWrites } from './uncounted-writes.ts';
 
 export function compareRequests(situation: Situation, found: Found): RequestsSurprise[] {
-  const unanswered = unansweredServices(situation);
-  const outages = [...new Set(unanswered.map(({ is }) => is))].map((kind) =>
-    surpriseOf(
-      unanswered.filter(({ is }) => is === kind),
-      situation,
-    ),
-  );
-  // An outage that the visitors have met comes first.
-  outages.sort((a, b) => b.visits.length - a.visits.length);
+  const unanswered = unansweredServices(situation).map((one) => withObstacle(one, found));
+  const outages = [...groupBy(unanswered, ({ is }) => is).values()].map((alike) => surpriseOf(alike, situation));
+  // An outage that the visitors have met comes first, and then the one of the latest action.
+  outages.sort((a, b) => Math.sign(b.visits.length) - Math.sign(a.visits.length) || b.since - a.since);
   return [...outages, ...uncountedWrites(situation), ...failuresOnTheWay(situation, found)];
+}
+
+/** Once no replacement can come, the reason for that says more than how the tasks ended. */
+function withObstacle(outage: Unanswered, found: Found): Unanswered {
+  if (outage.is === 'no-task' && found.standstill?.severity === 'problem') return { ...outage, is: 'no-leader' };
+  const pending = (outage.is === 'no-task' || outage.is === 'lost') && found.get(outage.service.id, 'unschedulable');
+  if (!pending) return outage;
+  const { isConstrained, unavailable } = pending.figures;
+  return { ...outage, is: 'no-node', suitable: isConstrained ? unavailable.map(({ node }) => node) : [] };
 }
 
 /** Returns the nearest to the clients first. A service behind one that cannot answer is not the reason why requests fail. */
@@ -40,14 +45,20 @@ function unansweredServices(situation: Situation): Unanswered[] {
   for (const connection of pending) {
     const service = connection.to!;
     const outage = outageOf(service.id, situation);
-    // A new task that is still starting may be waiting for a service behind it.
-    const isUsed = ({ from, lastFailure }: ConnectionView): boolean =>
-      from?.id === service.id && (!outage || (lastFailure?.at ?? 0) > outage.since.at + RECENT);
-    for (const next of connections.filter(isUsed)) pending.add(next);
-    if (outage && isMissed(connection, outage, situation)) unanswered.set(service.id, { ...outage, service });
+    const calls = connections.filter(({ from }) => from?.id === service.id);
+    const behind = outage ? calls.filter((call) => awaits(outage, call, situation)) : calls;
+    for (const next of behind) pending.add(next);
+    if (outage && behind.length === 0 && isMissed(connection, outage, situation))
+      unanswered.set(service.id, { ...outage, service });
   }
   return [...unanswered.values()];
 }
+
+/** Returns true if the service has new tasks, which cannot get ready because they call a service that does not answer. */
+const awaits = ({ is, since }: Outage, { to, lastFailure }: ConnectionView, situation: Situation): boolean =>
+  (is === 'lost' || is === 'no-task') &&
+  (lastFailure?.at ?? 0) > Math.max(situation.now - RECENT, is === 'lost' ? since.at : 0) &&
+  outageOf(to!.id, situation) !== null;
 
 /** A request to a dead host fails only at its timeout, so it is enough that the connection was in use. */
 function isMissed(

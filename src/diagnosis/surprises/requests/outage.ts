@@ -16,13 +16,20 @@ export interface Outage {
   since: EventRef;
 }
 
-export type Unanswered = Outage & { service: Workload };
+export interface Unanswered extends Omit<Outage, 'is'> {
+  is: Outage['is'] | 'no-leader' | 'no-node';
+  service: Workload;
+  /** With `no-node`: the unavailable nodes that meet its constraints. */
+  suitable?: string[];
+}
 
 /** The outages must be of one kind. */
 export function causeOf(unanswered: readonly Unanswered[], situation: Situation): RequestsCause {
   const { is } = unanswered[0]!;
   const isScaledAway = ({ service }: Unanswered): boolean => situation.serviceWithId(service.id)?.desired === 0;
   if (is === 'no-task') return { is: unanswered.every(isScaledAway) ? 'no-replicas' : is };
+  if (is === 'no-leader') return { is };
+  if (is === 'no-node') return { is, nodes: [...new Set(unanswered.flatMap(({ suitable = [] }) => suitable))].sort() };
   const isSingle = unanswered.every(({ tasks }) => tasks.length === 1 && tasks[0]!.slotNumber > 0);
   return {
     is,

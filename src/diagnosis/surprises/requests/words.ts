@@ -14,7 +14,7 @@ export function requestsText(surprise: RequestsSurprise): string {
 }
 
 /** Follows a headline that has given the cause. */
-export function resultText({ visits, services: names, effect, items = '', cause }: RequestsSurprise): string {
+export function requestsResultText({ visits, services: names, effect, items = '', cause }: RequestsSurprise): string {
   const [services, writes] = [listOf(names), itemNoun(items)];
   if (effect === 'uncounted') return t`New ${writes} are not counted as a result.`;
   if (visits.length > 1) return t`Visits fail as a result.`;
@@ -73,6 +73,12 @@ function causeText({ cause, services: names, visits, effect }: RequestsSurprise)
         one: `because ${services} has 0 replicas`,
         other: `because ${services} have 0 replicas`,
       });
+    case 'no-leader':
+      return t`because only a leader could replace the tasks of ${services}`;
+    case 'no-node':
+      return nodes
+        ? t`because a constraint ties ${services} to ${nodes}`
+        : t`because the scheduler finds no node for ${services}`;
     case 'hung': {
       const { target, node } = cause;
       return t`because ${services} still waits for the old ${target} on ${node}`;

@@ -1,9 +1,9 @@
 /**
  * Compares the tasks that really run with those that the swarm wants. A shortage that the leader is dealing with is the story
- * itself, so only two differences are left: a task that runs twice, and one that dies while nobody can replace it.
+ * itself, so three differences are left: a task that runs twice, one that dies while nobody can replace it, and a lasting shortage.
  */
 import type { ContainerView, MachineView } from '../../../protocol/snapshot.ts';
-import type { RunningTasksSurprise } from '../../../protocol/surprise.ts';
+import type { DifferentTasksSurprise, MissingTasksSurprise, RunningTasksSurprise } from '../../../protocol/surprise.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import type { Found } from '../../findings/rule.ts';
@@ -20,10 +20,11 @@ interface Difference {
 export const compareRunningTasks = (situation: Situation, found: Found): RunningTasksSurprise[] => [
   ...surpriseOf('twice', runningTwice(situation)),
   ...surpriseOf('unreplaced', unreplaced(situation, found)),
+  ...tooFew(situation, found),
 ];
 
 function surpriseOf(
-  difference: RunningTasksSurprise['difference'],
+  difference: DifferentTasksSurprise['difference'],
   all: readonly Difference[],
 ): RunningTasksSurprise[] {
   return all.slice(0, 1).map(({ task, since, event }) => ({
@@ -79,5 +80,24 @@ function unreplaced({ deadTasks }: Situation, found: Found): Difference[] {
     since && since.at > standstill.since.at
       ? { service: task.serviceName, task: nameOf(task), node: task.machine ?? '', since: since.at, event: since.id }
       : [],
+  );
+}
+
+/** The count of a service in a crash loop changes with each attempt, and one without any task is an outage. */
+function tooFew(situation: Situation, found: Found): MissingTasksSurprise[] {
+  return [...found.withCode('unschedulable'), ...found.withCode('task-rejected')].flatMap(
+    ({ code, subject, severity, since }) => {
+      const service = situation.serviceWithId(subject.id);
+      const running = service?.mode === 'replicated' ? situation.runningOf(service) : 0;
+      if (!service || severity !== 'problem' || since.id === 0 || running <= 0 || running >= service.desired) return [];
+      const obstacle = code === 'unschedulable' ? 'no-node' : 'rejected';
+      const common = {
+        id: `running-tasks:${code}:${subject.id}`,
+        since: since.at,
+        event: since.id,
+        services: [subject.name],
+      };
+      return { ...common, is: 'running-tasks', difference: 'too-few', running, desired: service.desired, obstacle };
+    },
   );
 }

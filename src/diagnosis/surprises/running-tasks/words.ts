@@ -1,8 +1,21 @@
 import { t } from '@lingui/core/macro';
-import type { RunningTasksSurprise } from '../../../protocol/surprise.ts';
+import type { DifferentTasksSurprise, MissingTasksSurprise, RunningTasksSurprise } from '../../../protocol/surprise.ts';
 import { listOf } from '../../words/wording.ts';
 
-export function runningTasksText({ difference, task, hasOthers, ...surprise }: RunningTasksSurprise): string {
+export const runningTasksText = (surprise: RunningTasksSurprise): string =>
+  surprise.difference === 'too-few' ? tooFewText(surprise) : differenceText(surprise);
+
+function tooFewText({ services: [service = ''], running, desired, obstacle }: MissingTasksSurprise): string {
+  return obstacle === 'no-node'
+    ? t`${service} runs ${running} of ${desired} tasks, because the scheduler finds no node for the rest.`
+    : t`${service} runs ${running} of ${desired} tasks, because its new ones cannot be started.`;
+}
+
+/** Follows a headline that has given the cause. */
+export const shortageText = ({ services: [service = ''], running, desired }: MissingTasksSurprise): string =>
+  t`So ${service} runs only ${running} of ${desired} tasks.`;
+
+function differenceText({ difference, task, hasOthers, ...surprise }: DifferentTasksSurprise): string {
   const nodes = listOf(surprise.nodes);
   if (difference === 'twice')
     return hasOthers

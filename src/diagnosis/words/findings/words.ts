@@ -10,8 +10,8 @@ export interface FindingWords {
   misfit?: string;
   /** One sentence on why it is so, or on what follows from it. With the symptom it makes the caption, of about 25 words. */
   cause: string;
-  /** The caption's two lines, where they differ from the symptom and the cause. */
-  caption?: Partial<Pick<CaptionText, 'lead' | 'rest'>>;
+  /** The caption's two lines, where they differ from the symptom and the cause. `recovered` is the second while nothing else is wrong. */
+  caption?: Partial<Pick<CaptionText, 'lead' | 'rest'>> & { recovered?: string };
   /** Further sentences, which the problem list has room for. */
   details?: string | false | null;
   /** The command that shows it on a real swarm. Absent: the list of the service's tasks, or that of the nodes. */

@@ -1,8 +1,14 @@
 /** E9: every surprise is true, and the cause that it states is in the trace. */
 import type { Container } from '../../../engine/runtime/container.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import type { RequestsSurprise, RunningTasksSurprise, Surprise } from '../../../protocol/surprise.ts';
+import type {
+  DifferentTasksSurprise,
+  MissingTasksSurprise,
+  RequestsSurprise,
+  Surprise,
+} from '../../../protocol/surprise.ts';
 import { claimsOfDataOrPlacement } from './data-and-placement-claims.ts';
+import { idIn } from './full-trace.ts';
 import { type Claims, type Observation, requireClaims } from './observation.ts';
 import type { TrueState } from './true-state.ts';
 
@@ -21,7 +27,10 @@ export function checkSurprises(observation: Observation): void {
 function claimsOf(surprise: Surprise, cause: TraceEvent, observation: Observation): Claims {
   if (surprise.is === 'requests')
     return { ...effectClaims(surprise, observation), ...causeClaims(surprise, observation) };
-  if (surprise.is === 'running-tasks') return taskClaims(surprise, cause, observation);
+  if (surprise.is === 'running-tasks')
+    return surprise.difference === 'too-few'
+      ? shortageClaims(surprise, observation)
+      : taskClaims(surprise, cause, observation);
   return claimsOfDataOrPlacement(surprise, observation);
 }
 
@@ -55,6 +64,8 @@ function causeClaims({ cause, services }: RequestsSurprise, { truth, trace }: Ob
       .filter(({ health }) => health?.status !== 'starting' && health?.status !== 'unhealthy');
   const others = (nodes: readonly string[]): string[] =>
     truth.machines.map(({ name }) => name).filter((name) => !nodes.includes(name));
+  const servingNodes = (): string[] =>
+    others([]).filter((node) => isReachable(node, truth) && serving([node]).length > 0);
   switch (cause.is) {
     case 'lost':
       return {
@@ -74,9 +85,18 @@ function causeClaims({ cause, services }: RequestsSurprise, { truth, trace }: Ob
           (name) => containersOf(name, truth, cause.nodes, ['paused']).length > 0,
         ),
       };
+    case 'no-leader':
+      return { 'the swarm has no leader': !truth.leader, 'no task serves': servingNodes().length === 0 };
+    case 'no-node':
+      return {
+        'no task serves': servingNodes().length === 0,
+        'the scheduler has found no node': services.every((name) =>
+          trace.has(0, 'scheduler.unfit', (one) => idIn(one, 'service') === truth.serviceNamed(name)?.id),
+        ),
+      };
     case 'no-replicas':
     case 'no-task':
-      return { 'no task serves': serving(others([]).filter((node) => isReachable(node, truth))).length === 0 };
+      return { 'no task serves': servingNodes().length === 0 };
     case 'hung':
       return {
         'the node of the old task is away': !isReachable(cause.node, truth),
@@ -106,7 +126,7 @@ const isReachable = (host: string, truth: TrueState): boolean =>
   truth.isUp(truth.machine(host)) && !truth.hasOutage(host, 'partition');
 
 function taskClaims(
-  { difference, task, nodes }: RunningTasksSurprise,
+  { difference, task, nodes }: DifferentTasksSurprise,
   cause: TraceEvent,
   { truth }: Observation,
 ): Claims {
@@ -121,5 +141,17 @@ function taskClaims(
     'a task that the managers count has no container there': truth.tasks.some(
       (one) => truth.nameOf(one) === task && !truth.containers().some(({ taskId }) => taskId === one.id),
     ),
+  };
+}
+
+function shortageClaims(
+  { services: [name = ''], running, desired }: MissingTasksSurprise,
+  { truth }: Observation,
+): Claims {
+  const { mode } = truth.serviceNamed(name)?.spec ?? {};
+  return {
+    'that many tasks are desired': mode?.kind === 'replicated' && mode.replicas === desired,
+    'at least that many have a container':
+      containersOf(name, truth, undefined, ['running', 'paused']).length >= running,
   };
 }

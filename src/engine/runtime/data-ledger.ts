@@ -6,14 +6,14 @@
  * image repository. A global task's slot is its node. Jobs are left out. To keep the state small, a container is entered
  * only if it may hold data or follows one that did.
  */
-import type { Micros } from '../../../protocol/events.ts';
-import type { MissingData } from '../../../protocol/missing-data.ts';
-import { seconds } from '../../kernel/time.ts';
-import { type Container, SERVICE_ID } from '../container.ts';
-import type { RecordCounts } from '../program.ts';
-import type { Runtime } from '../runtime.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { MissingData } from '../../protocol/missing-data.ts';
+import { seconds } from '../kernel/time.ts';
 import { lossBetween } from './compare-holdings.ts';
+import { type Container, SERVICE_ID } from './container.ts';
 import { type Holdings, holdingsOf, isEmpty } from './holdings.ts';
+import type { RecordCounts } from './program.ts';
+import type { Runtime } from './runtime.ts';
 
 interface Holder {
   machine: string;

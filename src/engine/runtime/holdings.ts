@@ -5,11 +5,11 @@
  * The image's files do not count, and neither does what a container's own processes write into its layer, because the next
  * container gets both again.
  */
-import type { Container, ContainerMount } from '../container.ts';
-import type { FileNode } from '../container-files.ts';
-import type { RecordCounts, ServerRecords } from '../program.ts';
-import type { Runtime } from '../runtime.ts';
-import { mountsAround, placeOf, type StoragePlace } from './places.ts';
+import type { Container, ContainerMount } from './container.ts';
+import type { FileNode } from './container-files.ts';
+import type { RecordCounts, ServerRecords } from './program.ts';
+import type { Runtime } from './runtime.ts';
+import { mountsAround, placeOf, type StoragePlace } from './storage-places.ts';
 
 export interface HeldFile {
   /** The path in the container. */

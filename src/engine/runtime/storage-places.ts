@@ -1,9 +1,9 @@
 /** Finds where a path of a container is stored. */
-import { isWithin } from '../../../protocol/host-files.ts';
-import type { Container, ContainerMount } from '../container.ts';
-import type { Runtime } from '../runtime.ts';
-import { volumeKind } from '../volume-options.ts';
-import { ANONYMOUS_VOLUME } from '../volumes.ts';
+import { isWithin } from '../../protocol/host-files.ts';
+import type { Container, ContainerMount } from './container.ts';
+import type { Runtime } from './runtime.ts';
+import { volumeKind } from './volume-options.ts';
+import { ANONYMOUS_VOLUME } from './volumes.ts';
 
 export type StoragePlace =
   | { is: 'layer' | 'tmpfs' }

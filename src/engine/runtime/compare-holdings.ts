@@ -5,11 +5,11 @@
  * Records are compared by their number, so a key that has fallen back to an older value is not noticed. Neither is a
  * server that could read the old file but looks for it in another folder.
  */
-import type { DataUnit, MissingData, MissingReason } from '../../../protocol/missing-data.ts';
-import type { Container } from '../container.ts';
-import type { Runtime } from '../runtime.ts';
+import type { DataUnit, MissingData, MissingReason } from '../../protocol/missing-data.ts';
+import type { Container } from './container.ts';
 import { type HeldFile, type Holdings, textAt } from './holdings.ts';
-import { placeOf } from './places.ts';
+import type { Runtime } from './runtime.ts';
+import { placeOf } from './storage-places.ts';
 
 export interface Predecessor {
   holdings: Holdings;
