@@ -16,6 +16,7 @@ test("the first snapshot in the built page equals the engine's for the default s
     lastAction: null,
     findings: [],
     earlyCalls: [],
+    surprises: [],
   });
   expect(unpackEvents(carried.events)).toEqual(JSON.parse(JSON.stringify([...world.events()])));
   expect(carried.world.time).toMatchObject({ now: world.now, playing: true, rate: 1 });

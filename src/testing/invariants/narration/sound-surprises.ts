@@ -16,7 +16,9 @@ export function checkSurprises(observation: Observation): void {
   for (const surprise of observation.surprises) {
     const cause = observation.trace.get(surprise.event);
     const claims = {
-      'its cause is an event that precedes it': cause !== undefined && cause.at <= surprise.since,
+      // A placement is dated by the first of its decisions.
+      'its cause is an event that precedes it':
+        cause !== undefined && (surprise.is === 'placement' || cause.at <= surprise.since),
       'it is not of the future': surprise.since <= observation.truth.now,
       ...(cause && claimsOf(surprise, cause, observation)),
     };
