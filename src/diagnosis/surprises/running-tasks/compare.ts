@@ -48,17 +48,18 @@ function runningTwice(situation: Situation): Difference[] {
     if (!down || !machine?.power || machine.troubles?.paused) return [];
     return machine.containers.flatMap((container) => {
       const old = container.state === 'running' ? history.services.tasks.get(container.taskId ?? '') : undefined;
-      const service = old && situation.serviceWithId(old.serviceId)?.name;
+      // A host that has joined again runs the tasks of its new entry.
+      const service = old?.nodeId === id && situation.serviceWithId(old.serviceId)?.name;
       const copy = old?.slot.find(
         (one) => one !== old && one.nodeId !== id && one.running && canAnswer(one, situation),
       );
-      if (!service || !copy) return [];
+      if (!old || !service || !copy) return [];
       const task = nameOf({ serviceName: service, slot: old.slotNumber });
       return {
         service,
         task,
         node: name,
-        since: copy.running!.at,
+        since: Math.max(copy.running!.at, down.at),
         event: down.id,
         weight: weightOf(container, machine),
       };
