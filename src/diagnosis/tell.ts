@@ -155,6 +155,7 @@ function viewOf(
     startedAt: trigger.at,
     steps,
     nodes,
+    ...(story.action === null && { beganByItself: true }),
     findings: findingsOf([story, ...group], found).map(({ id }) => id),
     ...(group.length > 0 && { parts: partsOf(group, now) }),
   };

@@ -441,6 +441,8 @@ export interface StoryView {
   phase: StoryPhase | StoryRecap;
   /** The event that explains the phase; "Why?" opens it. */
   cause: EventId;
+  /** No command or fault has begun it. */
+  beganByItself?: true;
   /** The ids of the current findings that belong to this story. */
   findings: string[];
   /**

@@ -24,7 +24,7 @@ export type RequestsCause =
   /** All tasks of the services are on nodes that have failed or are cut off, or are paused. */
   | { readonly is: 'lost' | 'cut-off' | 'paused'; readonly tasks: readonly string[]; readonly nodes: readonly string[] }
   /** `no-leader`: their tasks have ended, and nobody replaces them. */
-  | { readonly is: 'no-task' | 'no-replicas' | 'no-leader' }
+  | { readonly is: 'no-task' | 'no-replicas' | 'no-leader' | 'removed' }
   /** Their new tasks are Pending. `nodes` meet their constraints, and are unavailable. */
   | { readonly is: 'no-node'; readonly nodes: readonly string[] }
   /** The service's connection to `target` has been silent since that task's node went away. */

@@ -43,7 +43,8 @@ export function chooseCaption(moment: Moment): CaptionChoice {
 
 /** The recaps of a lesson's earlier steps have been dismissed, so whatever comes with a story is news. */
 function candidatesOf(moment: Moment): Candidate[] {
-  const begin = moment.story ? -1 : (moment.stepBeganAt ?? -1);
+  const { story, stepBeganAt = -1 } = moment;
+  const begin = story ? -1 : stepBeganAt;
   return [...SOURCES.flatMap((source) => source(moment)).filter(({ since }) => since >= begin), NOTHING];
 }
 
@@ -62,14 +63,16 @@ function toldBy(topic: Topic, { findings = [] }: Moment): string[] {
 }
 
 /** Returns true if the surprise may be the second line of this topic. A note needs its own. */
-function follows(surprise: Surprise, topic: Topic, { story, lastAction }: Moment): boolean {
+function follows(surprise: Surprise, topic: Topic, { now, story, lastAction }: Moment): boolean {
   const kind = kindOf(surprise);
+  const actedAt = lastAction?.at ?? 0;
   if (topic.is === 'story') {
-    const isOwn = surprise.since >= beginningOf(topic.story);
+    // A story that began by itself is an after-effect of the latest action.
+    const isOwn = surprise.since >= Math.min(beginningOf(topic.story), topic.story.beganByItself ? actedAt : now);
     return { 'any-story': true, 'own-story': isOwn, 'own-recap': isOwn && !isMoving(story) }[kind.follows];
   }
   const isAboutCluster = topic.is === 'finding' ? topic.finding.severity !== 'note' : topic.is === 'healthy';
-  return isAboutCluster && (kind.isPresent || surprise.since >= (lastAction?.at ?? 0));
+  return isAboutCluster && (kind.isPresent || surprise.since >= actedAt);
 }
 
 /** A fault that has no story of its own, such as a firewall's rule, overlaps a story that begins within this time. */
@@ -94,9 +97,9 @@ const isFault = (finding: Finding, findings: readonly Finding[]): boolean =>
 /** A loop that runs beside a story is not offered, so that the story keeps its control. */
 function offerOf(
   topic: Topic,
-  { typedRequest: request, story, findings = [], stepBeganAt }: Moment,
+  { typedRequest: request, story, findings = [], stepBeganAt = -1 }: Moment,
 ): CaptionChoice['offer'] {
-  const begin = Math.max(stepBeganAt ?? 0, story?.startedAt ?? 0);
+  const begin = Math.max(stepBeganAt, story?.startedAt ?? 0);
   const isRecent = request && request.run.since >= begin && !(story && request.run.count >= LOOP_FROM);
   if (topic.is === 'request' || isRecent) return 'typed';
   return topic.is === 'finding' && failsRequests(topic.finding, findings) ? 'failed' : undefined;

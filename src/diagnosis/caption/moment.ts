@@ -12,7 +12,7 @@ export interface Moment
   /** When the failure test ended, if its report is open. */
   reportAt?: Micros | undefined;
   /** A lesson's text describes the cluster that its step begins with, so the caption tells only what has happened since. */
-  stepBeganAt?: Micros | null;
+  stepBeganAt?: Micros | undefined;
 }
 
 export type Topic =

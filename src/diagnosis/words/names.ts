@@ -51,5 +51,7 @@ const workloadOf = ({ is, name }: AddressOwner): string => (is === 'task' ? name
 /** Explains a call to an address that has been given up, and is otherwise empty. `caller` is null for the user. */
 export function staleAddressText(owners: AddressOwners | null | undefined, caller: string | null): string {
   if (!owners || owners.now) return '';
-  return caller ? t`${caller} still uses that address, which nothing has now.` : t`Nothing has that address now.`;
+  return caller
+    ? t`${caller} still calls that address, although it is no longer in use.`
+    : t`Nothing has that address now.`;
 }

@@ -12,9 +12,9 @@ export interface CaptionText {
   lead: string;
   /** Its consequence, or the next step. */
   rest: string;
-  /** A third sentence, about the visitors or their requests. */
+  /** A sentence after `rest`: a surprise, or the visitors' verdict. */
   remark?: string;
-  /** `rest` says what keeps a problem from ending, so no surprise replaces it. */
+  /** `rest` is needed to follow the story or to end the problem, so a surprise comes after it if there is room. */
   keepsReason?: boolean;
   /** The object that "Why?" opens in the inspector. */
   why?: ObjectRef;

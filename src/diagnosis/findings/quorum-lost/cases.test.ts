@@ -93,7 +93,7 @@ testSentences([
       'wait 20',
     ],
     says: /Too few managers can return/,
-    never: /quorum of 1/,
+    never: /its only manager is back/,
   },
   {
     name: 'a removed manager returns while the others are off',
@@ -324,7 +324,7 @@ testSentences([
       'wait 20',
     ],
     says: /Missing: node1, node2 and node3\./,
-    never: /quorum of 1/,
+    never: /its only manager is back/,
   },
   {
     name: 'a worker that kept its session is not rejoining when the quorum is lost',
@@ -467,7 +467,7 @@ testSentences([
       start: '2+1',
       moves: ['!power-off node1', 'wait 20', ...loss, 'wait 30'],
       says: /Missing: node1 and node2.*Too few managers can return/,
-      never: /quorum of 1|no manager is at work/,
+      never: /its only manager is back|no manager is at work/,
     }),
   ),
 ]);

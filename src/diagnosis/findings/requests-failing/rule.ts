@@ -61,7 +61,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
         resolves(caller, service, target.host) &&
         !mayLackNetwork(caller, run, situation, found);
       return toReport(current).map(({ run, cause, isPassedOn }) => ({
-        severity: severityOf(cause, situation),
+        severity: severityOf(cause, run, situation),
         // Nothing is known against the target, so the caller may have the wrong name, network or port.
         subject: serviceSubject(cause ? subject : (caller ?? subject)),
         key: cause?.subject.id === subject.id ? key : `${key}:${cause ? keyOf(cause) : 'own'}`,
@@ -205,10 +205,11 @@ function isUnexplained(
   return run.at > Math.max((change?.at ?? 0) + GOSSIP, repair ? repair.at + RECENT : 0);
 }
 
-/** Requests that were on their way to a node fail for a while after it has been marked Down. */
-function severityOf(cause: Entry | null | undefined, { now, history }: Situation): Severity {
+/** Requests that were on their way to a node fail for a while after it has been marked Down, and an idle connection even later. */
+function severityOf(cause: Entry | null | undefined, { count }: FailureRun, { now, history }: Situation): Severity {
   const down =
     cause?.traits.harm === 'worked-around' && latest([cause.since, history.nodes.nodes.get(cause.subject.id)?.down]);
-  const isPassing = cause?.severity === 'progress' || (down && now - down.at < 2 * RECENT);
+  const isPassing =
+    cause?.severity === 'progress' || (down && (now - down.at < 2 * RECENT || count < UNEXPLAINED_FROM));
   return isPassing ? 'progress' : 'problem';
 }

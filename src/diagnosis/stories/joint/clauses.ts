@@ -7,6 +7,7 @@ import { taskList } from '../shared-words.ts';
 /** An action's own kind says that it is under way, or what it has done for good. The others say what has become of it. */
 export type ClauseKind =
   | ActionKind
+  | 'out-of-contact'
   | 'recovered'
   | 'carries-on'
   | 'rejoined'
@@ -53,6 +54,8 @@ export function clauseText(kind: ClauseKind, subjects: readonly string[]): strin
       return plural(count, { one: `the host ${names} was removed`, other: `the hosts ${names} were removed` });
     case 'down':
       return plural(count, { one: `${names} is marked Down`, other: `${names} are marked Down` });
+    case 'out-of-contact':
+      return plural(count, { one: `${names} is out of contact`, other: `${names} are out of contact` });
     case 'recovered':
       return t`the swarm has recovered from losing ${names}`;
     case 'carries-on':

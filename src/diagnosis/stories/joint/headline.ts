@@ -1,5 +1,6 @@
 /** The headline of a joint story names or counts everything that it concerns. It changes only when an action begins, has to wait or ends. */
 import { plural, t } from '@lingui/core/macro';
+import { groupBy } from '../../../lib/group-by.ts';
 import { type ActionKind, type StoryAction, type StoryPart, subjectsOf } from '../../../protocol/story.ts';
 import { listed, listOf } from '../../words/wording.ts';
 import { type ClauseKind, clauseText } from './clauses.ts';
@@ -22,22 +23,32 @@ const IN_RECAP: Partial<Record<ActionKind, ClauseKind>> = { kill: 'replaced', re
 
 export const isLoss = ({ steps }: StoryPart): boolean => steps.includes('down');
 
+const OUTAGES: readonly ClauseKind[] = ['power', 'daemon', 'paused', 'cable', 'partition', 'down'];
+
+/** If a clause for each kind of action is too long, the outages share one. If that is too long as well, only the names are left. */
 export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): string {
-  const subjects = new Map<ClauseKind, Set<string>>();
   const afterLoss = isRecap ? lossResult(parts) : null;
-  for (const part of parts)
-    for (const { kind, name } of part.actions) {
-      const clause = (afterLoss && isMissed(part, name) && afterLoss) || clauseOf(kind, part, isRecap);
-      subjects.set(clause, (subjects.get(clause) ?? new Set<string>()).add(name));
-    }
   const actions = parts.flatMap((part) => part.actions);
-  const names = subjectsOf(actions);
+  const all = parts.flatMap((part) =>
+    part.actions.map(({ kind, name }) => ({
+      name,
+      clause: (afterLoss && isMissed(part, name) && afterLoss) || clauseOf(kind, part, isRecap),
+    })),
+  );
+  const own = all.filter(({ clause }) => clause !== 'no-quorum');
   // The lost quorum follows from the other clauses, so it comes last.
-  const consequence = subjects.delete('no-quorum') ? [clauseText('no-quorum', [])] : [];
-  const clauses = [...[...subjects].map(([kind, own]) => clauseText(kind, [...own])), ...consequence];
-  const sentence = sentenceOf(clauses, names);
-  const isBrief = clauses.length <= MOST_CLAUSES && sentence.split(' ').length <= MOST_WORDS;
-  return isBrief ? sentence : sentenceOf([summaryOf(actions), ...consequence], names);
+  const consequence = own.length < all.length ? [clauseText('no-quorum', [])] : [];
+  const clausesBy = (kindOf: (clause: ClauseKind) => ClauseKind): string[] => [
+    ...[...groupBy(own, ({ clause }) => kindOf(clause))].map(([kind, alike]) =>
+      clauseText(kind, [...new Set(alike.map(({ name }) => name))]),
+    ),
+    ...consequence,
+  ];
+  const forms = [clausesBy((kind) => kind), clausesBy((kind) => (OUTAGES.includes(kind) ? 'out-of-contact' : kind))];
+  const brief = forms.find(
+    (clauses) => clauses.length <= MOST_CLAUSES && clauses.join(' ').split(' ').length <= MOST_WORDS,
+  );
+  return sentenceOf(brief ?? [summaryOf(actions), ...consequence], subjectsOf(actions));
 }
 
 function clauseOf(kind: ActionKind, { state, progress }: StoryPart, isRecap: boolean): ClauseKind {

@@ -258,6 +258,14 @@ function isSound({ snapshot }: Situation, found: Found): boolean {
   );
 }
 
+/** One trouble often reveals the next, so a swarm has recovered only once the visitors have had none for this long. */
+const CALM_FOR = 5 * SECOND;
+
+const areVisitorsInTrouble = (trigger: EventRef, { snapshot, now }: Situation): boolean =>
+  (snapshot.visitors?.troubles ?? []).some(
+    ({ worsenedAt, endedAt }) => worsenedAt >= trigger.at && now - (endedAt ?? now) < CALM_FOR,
+  );
+
 function areClientsWaiting({ nodes }: Loss, { snapshot }: Situation): boolean {
   const waiting = snapshot.network?.loads.find(({ ambient }) => ambient)?.overall?.waiting ?? [];
   return nodes.some(({ name, down }) => down && waiting.some(({ host, sentAt }) => host === name && sentAt <= down.at));
@@ -322,7 +330,11 @@ function outcomeOf(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
     nodes.map(({ id }) => id),
     situation,
   );
-  const hasRecovered = stillRunning + tasks.jobTasks === 0 && !watched.mayStillRun && isSound(situation, found);
+  const hasRecovered =
+    stillRunning + tasks.jobTasks === 0 &&
+    !watched.mayStillRun &&
+    isSound(situation, found) &&
+    !areVisitorsInTrouble(trigger, situation);
   return {
     ...NODES_UNCHANGED,
     election:

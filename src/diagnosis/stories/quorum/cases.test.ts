@@ -40,7 +40,7 @@ testSentences([
       '!power-off node1',
       'wait 30',
     ],
-    says: /recovery takes a quorum of 1/,
+    says: /It recovers once its only manager is back/,
     never: /0 of 3/,
   },
   {
@@ -89,7 +89,7 @@ testSentences([
     ],
     says: /With 1 of 3 managers in contact/,
     neverShows: { quorum: { reachable: 0 } },
-    never: /quorum of 1/,
+    never: /its only manager is back/,
   },
   {
     name: 'a manager that never entered Raft is no part of a lost quorum',
@@ -100,7 +100,7 @@ testSentences([
       '!power-off node1',
       'wait 30',
     ],
-    says: /quorum of 1 is back/,
+    says: /its only manager is back/,
     never: /managers: 2 of/,
   },
 ]);

@@ -52,6 +52,10 @@ export function quorumRecap(outcome: Outcome<'quorum'>): CaptionText {
 function prospectText({ quorum: { needed }, containers, locked, isFinal, failsRequests }: Outcome<'quorum'>): string {
   if (isFinal) return t`Too few managers can return, so the quorum cannot come back by itself.`;
   if (locked) return lockedText(locked);
+  if (needed === 1)
+    return containers === 0 || failsRequests
+      ? t`It recovers once its only manager is back.`
+      : t`Containers keep running, and the swarm recovers once its only manager is back.`;
   if (containers === 0) return t`It recovers once the quorum of ${needed} is back.`;
   if (failsRequests)
     return t`Containers keep running, but some requests fail, and recovery takes a quorum of ${needed}.`;

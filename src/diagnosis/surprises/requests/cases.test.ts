@@ -52,6 +52,28 @@ testSentences([
     moves: [...VISITORS, docker('node update --availability drain node2'), 'wait 2', '!power-off node3', 'wait 10'],
     says: /^.* Visits fail, because a constraint ties blogstack_db to node2/,
   },
+  voting(
+    'the swarm has not recovered while visitors are in trouble, and a late timeout is no new problem',
+    ['!power-off node4', 'wait 50'],
+    /^worker\.1 is running again/,
+    /has recovered|are failing as a result/,
+  ),
+  voting(
+    'an older problem does not hide the removal of a store',
+    [docker('service update -d --image ngnix vote'), 'wait 30', docker('service rm redis'), 'wait 14'],
+    /^.* Voting fails, because redis was removed/,
+  ),
+  {
+    name: 'a firewall blocks a connection that has never been used',
+    start: 'voting-app',
+    moves: ['clients 0', '!port-close node4 4789/udp', 'visitors 2', 'wait 43', '!power-off node5', 'wait 3'],
+    says: /^.* Voting fails, because a firewall on node4 drops packets/,
+  },
+  voting(
+    'a task that exits by itself does not end the news of the lost data',
+    ['!partition node3', 'wait 70'],
+    /^.* db\.1 (and other tasks )?runs? twice/,
+  ),
   voting('one of two replicas dies', ['!power-off node5', 'wait 30'], /^The swarm has recovered/, /does not answer/),
   {
     name: 'the services behind a dead gateway are not blamed, and no manager is needed',

@@ -39,7 +39,7 @@ function unansweredServices(situation: Situation): Unanswered[] {
   const isCalled = ({ id }: Workload): boolean => connections.some(({ to, from }) => to?.id === id && from?.id !== id);
   const pending = new Set([
     ...connections.filter(({ from }) => !from),
-    ...connections.filter(({ from }) => from && !isCalled(from)),
+    ...connections.filter(({ from }) => from && !isCalled(from) && outageOf(from.id, situation)?.is !== 'removed'),
   ]);
   const unanswered = new Map<string, Unanswered>();
   for (const connection of pending) {
@@ -62,11 +62,12 @@ const awaits = ({ is, since }: Outage, { to, lastFailure }: ConnectionView, situ
 
 /** A request to a dead host fails only at its timeout, so it is enough that the connection was in use. */
 function isMissed(
-  { to, lastSuccessAt, lastFailure }: ConnectionView,
+  { from, to, lastSuccessAt, lastFailure }: ConnectionView,
   { is, since }: Outage,
   situation: Situation,
 ): boolean {
-  if (situation.history.services.services.get(to!.id)?.removed) return false;
+  // Nobody expects a removed service to answer its clients, and a new one may have taken its name.
+  if (is === 'removed' && (!from || situation.snapshot.services.some(({ name }) => name === to!.name))) return false;
   const failedAt = lastFailure?.at ?? 0;
   if (is === 'lost' || is === 'paused') return Math.max(lastSuccessAt ?? 0, failedAt) > since.at - RECENT;
   return failedAt >= since.at && situation.now - failedAt < RECENT;

@@ -42,8 +42,7 @@ function surpriseOf(
         (from?.name ?? null) === figures.from &&
         target.host === figures.target &&
         target.port === figures.port &&
-        lastSuccessAt !== null &&
-        lastSuccessAt < origin.at + SECOND,
+        (lastSuccessAt ?? 0) < origin.at + SECOND,
     );
   const total = cause.is === 'absent-node' ? undefined : failing.find(isUnanswered);
   const { subject } = total ?? failing[0]!;

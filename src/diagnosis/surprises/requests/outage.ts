@@ -10,7 +10,7 @@ import type { Situation } from '../../facts/situation/situation.ts';
 
 /** The tasks that served last, and what has become of them. */
 export interface Outage {
-  is: 'lost' | 'cut-off' | 'paused' | 'no-task';
+  is: 'lost' | 'cut-off' | 'paused' | 'no-task' | 'removed';
   tasks: TaskRecord[];
   /** The event that took the last of them away. */
   since: EventRef;
@@ -28,7 +28,7 @@ export function causeOf(unanswered: readonly Unanswered[], situation: Situation)
   const { is } = unanswered[0]!;
   const isScaledAway = ({ service }: Unanswered): boolean => situation.serviceWithId(service.id)?.desired === 0;
   if (is === 'no-task') return { is: unanswered.every(isScaledAway) ? 'no-replicas' : is };
-  if (is === 'no-leader') return { is };
+  if (is === 'no-leader' || is === 'removed') return { is };
   if (is === 'no-node') return { is, nodes: [...new Set(unanswered.flatMap(({ suitable = [] }) => suitable))].sort() };
   const isSingle = unanswered.every(({ tasks }) => tasks.length === 1 && tasks[0]!.slotNumber > 0);
   return {
@@ -40,7 +40,10 @@ export function causeOf(unanswered: readonly Unanswered[], situation: Situation)
 
 /** Returns null if a task can answer, or if none has ever run. */
 export function outageOf(serviceId: string, situation: Situation): Outage | null {
-  const slots = situation.history.services.services.get(serviceId)?.slots.values() ?? [];
+  const record = situation.history.services.services.get(serviceId);
+  if (record?.removed && !situation.serviceWithId(serviceId))
+    return { is: 'removed', since: record.removed, tasks: [] };
+  const slots = record?.slots.values() ?? [];
   const ends: Outage[] = [];
   for (const slot of slots) {
     if (slot.some((task) => canAnswer(task, situation))) return null;

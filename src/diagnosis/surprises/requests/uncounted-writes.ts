@@ -32,9 +32,7 @@ export function uncountedWrites(situation: Situation): RequestsSurprise[] {
 
 function hasStopped(service: Workload, situation: Situation): Stoppage | null {
   const outage = outageOf(service.id, situation);
-  const removed = situation.history.services.services.get(service.id)?.removed;
-  if (outage) return { cause: causeOf([{ ...outage, service }], situation), since: outage.since };
-  return removed ? { cause: { is: 'no-task' }, since: removed } : null;
+  return outage && { cause: causeOf([{ ...outage, service }], situation), since: outage.since };
 }
 
 /** No packet tells a program that the host at the other end of its connection has gone, so it waits for its answer for ever. */

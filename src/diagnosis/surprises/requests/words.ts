@@ -73,6 +73,11 @@ function causeText({ cause, services: names, visits, effect }: RequestsSurprise)
         one: `because ${services} has 0 replicas`,
         other: `because ${services} have 0 replicas`,
       });
+    case 'removed':
+      return plural(names.length, {
+        one: `because ${services} was removed`,
+        other: `because ${services} were removed`,
+      });
     case 'no-leader':
       return t`because only a leader could replace the tasks of ${services}`;
     case 'no-node':

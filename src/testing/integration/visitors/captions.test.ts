@@ -97,10 +97,10 @@ it('an update and two killed stores each tell their own harm', async () => {
 it('the idle caption tells of trouble that no finding knows', async () => {
   const user = await Reader.of('voting-app');
   expect(await user.read(15, 'service rm worker')).toMatch(
-    /removed the service worker.* New votes are not counted, because worker has no running task\.$/,
+    /removed the service worker.* New votes are not counted, because worker was removed\.$/,
   );
   expect(await user.read(2, 'volume create data')).toMatch(
-    /runs 4 services\. New votes are not counted, because worker has no running task\.$/,
+    /runs 4 services\. New votes are not counted, because worker was removed\.$/,
   );
 });
 

@@ -42,7 +42,7 @@ function containersOf(name: string, truth: TrueState, hosts?: readonly string[],
   return truth.containers(machines, states).filter(({ config }) => config.name.startsWith(`${name}.`));
 }
 
-function effectClaims({ effect, services, visits, since }: RequestsSurprise, { truth }: Observation): Claims {
+function effectClaims({ effect, services, visits, since, finding }: RequestsSurprise, { truth }: Observation): Claims {
   const { applications = [] } = truth.cluster.snapshot().visitors ?? {};
   const states = applications
     .flatMap((one) => one.visits)
@@ -53,7 +53,9 @@ function effectClaims({ effect, services, visits, since }: RequestsSurprise, { t
       visits.length === 0 || states.some(({ state }) => state === 'fails' || state === 'unreliable'),
     'requests have failed since': effect !== 'some' || hasFailed,
     'its services have been called':
-      effect !== 'all' || services.every((name) => truth.connections.some(({ to }) => to?.name === name)),
+      effect !== 'all' ||
+      finding !== undefined ||
+      services.every((name) => truth.connections.some(({ to }) => to?.name === name)),
     'writes are not counted':
       effect !== 'uncounted' || applications.some(({ tallies }) => tallies.some(({ uncounted }) => uncounted > 0)),
   };
@@ -87,6 +89,8 @@ function causeClaims({ cause, services }: RequestsSurprise, { truth, trace }: Ob
           (name) => containersOf(name, truth, cause.nodes, ['paused']).length > 0,
         ),
       };
+    case 'removed':
+      return { 'they were removed': services.every((name) => !truth.serviceNamed(name)) };
     case 'no-leader':
       return { 'the swarm has no leader': !truth.leader, 'no task serves': servingNodes().length === 0 };
     case 'no-node':

@@ -21,8 +21,6 @@ import { describeHealthy, type Outlook } from './idle-caption.ts';
 export interface Reader extends Outlook {
   level: NarratorLevel;
   isPlaying: boolean;
-  /** Step by step is on, so each step needs its sentence. */
-  isStepping: boolean;
   /** The page offers the moves for held messages. */
   hasMoves: boolean;
   followed: Followed | null;
@@ -62,10 +60,10 @@ const WORDS: { [Name in Topic['is']]: Words<Name> } = {
 };
 
 /** While virtual time plays, a step leaves time for only its first sentence. A real swarm cannot be paused to read on. */
-function storyText(story: StoryView, { level, isPlaying, isStepping, isWatched, eventWithId }: Reader): CaptionText {
+function storyText(story: StoryView, { level, isPlaying, isWatched, eventWithId }: Reader): CaptionText {
   const { phase } = story;
   const { isJoint, ...text } = describeStory(story);
-  if (isJoint) return { keepsReason: isStepping && phase.is !== 'recap', ...text };
+  if (isJoint) return { keepsReason: phase.is !== 'recap', ...text };
   if (isPlaying && !isWatched && phase.is !== 'recap') return { ...text, rest: '' };
   return atLevel(text, phase.is, level, eventWithId(story.cause));
 }

@@ -12,7 +12,7 @@ test('a line stays for 0.2 s a word', () => {
 
 test('a line that stays keeps its time', () => {
   const next = linesOf(lines, say('node4 is marked Down.', first.rest), 1800, 1);
-  expect(next.map(({ readAt }) => readAt)).toEqual([2600, 2400]);
+  expect(next.map(({ readAt }) => readAt)).toEqual([2600, 2400, 1000]);
 });
 
 test('an empty line gives way at once', () => {

@@ -1,4 +1,4 @@
-/** Keeps each of the caption's two lines on screen for long enough to be read. Times are wall milliseconds. */
+/** Keeps each of the caption's sentences on screen for long enough to be read. Times are wall milliseconds. */
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 
 /** This is faster than the pace of a story's steps, so at their own speed no step is ever late. */
@@ -9,7 +9,7 @@ const MOST_MS = 2500;
 /** The lines on screen, each with the time from which it may be replaced. */
 export type Lines = readonly { text: string; readAt: number }[];
 
-const textsOf = ({ lead, rest, remark = '' }: CaptionText): string[] => [lead, `${rest} ${remark}`.trim()];
+const textsOf = ({ lead, rest, remark = '' }: CaptionText): string[] => [lead, rest, remark];
 
 const readingMs = (text: string): number => Math.min(MOST_MS, (text.match(/\S+/g)?.length ?? 0) * MS_PER_WORD);
 

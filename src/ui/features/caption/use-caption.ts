@@ -15,7 +15,7 @@ import { followedIn } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useSettings } from '../../state/settings.ts';
-import { useShownStory, useStories } from '../../state/stories.ts';
+import { useShownStory } from '../../state/stories.ts';
 import type { Caption, Reader } from './caption-text.ts';
 import { describeHealthy } from './idle-caption.ts';
 import { dueAt, type Lines, linesOf } from './reading-time.ts';
@@ -45,23 +45,19 @@ export function useCaption(parts: StoryParts | null): Caption {
   return useReadingTime(latest, [parts, ...Object.values(settings)]);
 }
 
-type ReaderSettings = Pick<
-  Reader,
-  'level' | 'isStepping' | 'invites' | 'isWatched' | 'hasMoves' | 'report' | 'stepBeganAt'
->;
+type ReaderSettings = Pick<Reader, 'level' | 'invites' | 'isWatched' | 'hasMoves' | 'report' | 'stepBeganAt'>;
 
 function useReaderSettings(): ReaderSettings {
   const branch = useCluster((state) => state.branch);
   return {
     level: useSettings((state) => state.narratorLevel),
-    isStepping: useStories((state) => state.stepByStep),
     invites: !useIsGuided(),
     isWatched: !useCapability('virtualTime'),
     hasMoves: useHiddenParts(({ hidden }) => !hidden.includes('moves')),
     report: useFailureTest(({ isOpen, progress, result }) =>
       isOpen && !progress && result?.branch === branch && !result.isOutdated ? result.report : null,
     ),
-    stepBeganAt: useGuide((state) => state.stepBeganAt),
+    stepBeganAt: useGuide((state) => state.stepBeganAt ?? undefined),
   };
 }
 
@@ -78,7 +74,7 @@ const readerOf = (state: ClusterState, settings: ReaderSettings): Reader => ({
 function firstCaption({ snapshot }: ClusterState, reader: Reader): Caption {
   const caption = { topic: 'nothing', story: null, told: [] } as const;
   if (!snapshot) return { ...caption, ...say(t`The cluster is starting.`) };
-  if (reader.stepBeganAt !== null) return { ...caption, ...say('') };
+  if (reader.stepBeganAt !== undefined) return { ...caption, ...say('') };
   const hasNews = snapshot.story || snapshot.findings?.length;
   return { ...caption, ...(hasNews ? say(t`Loading the explanation…`) : describeHealthy(snapshot, reader)) };
 }
