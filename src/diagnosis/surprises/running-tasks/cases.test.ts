@@ -4,7 +4,7 @@ testSentences([
   {
     name: 'a lost task is replaced by one of a paused update',
     moves: [docker('service update -d --image ngnix web'), 'wait 2', '!power-off node4', 'wait 45'],
-    says: /^The update of web is paused.* So web runs only 4 of 6 tasks/,
+    says: /^The update of web is paused.* web runs only 4 of 6 tasks/,
   },
   {
     name: 'a task that is cut off runs beside its replacement',

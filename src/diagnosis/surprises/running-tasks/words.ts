@@ -13,7 +13,7 @@ function tooFewText({ services: [service = ''], running, desired, obstacle }: Mi
 
 /** Follows a headline that has given the cause. */
 export const shortageText = ({ services: [service = ''], running, desired }: MissingTasksSurprise): string =>
-  t`So ${service} runs only ${running} of ${desired} tasks.`;
+  t`${service} runs only ${running} of ${desired} tasks.`;
 
 function differenceText({ difference, task, hasOthers, ...surprise }: DifferentTasksSurprise): string {
   const nodes = listOf(surprise.nodes);
