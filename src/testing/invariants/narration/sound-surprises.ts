@@ -73,7 +73,9 @@ function causeClaims({ cause, services }: RequestsSurprise, { truth, trace }: Ob
   switch (cause.is) {
     case 'lost':
       return {
-        'its nodes do not work': cause.nodes.every((node) => !truth.isUp(truth.machine(node))),
+        'its nodes do not run it': cause.nodes.every(
+          (node) => !truth.isUp(truth.machine(node)) || serving([node]).length === 0,
+        ),
         'no task serves elsewhere':
           serving(others(cause.nodes).filter((node) => isReachable(node, truth))).length === 0,
       };
