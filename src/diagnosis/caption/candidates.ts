@@ -1,7 +1,7 @@
 /** The sources of the caption. Each offers candidates, and knows nothing of the others' offers. */
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
-import { LOOP_GAP, type TypedRequest } from '../../protocol/request-story.ts';
+import { LOOP_GAP } from '../../protocol/request-story.ts';
 import { beginningOf, type StoryView } from '../../protocol/story.ts';
 import { TRAITS, toldAs } from '../findings/finding-traits.ts';
 import type { Told } from '../findings/traits.ts';
@@ -30,17 +30,19 @@ function ofPage({ now, raftHold, isFollowing, reportAt = NEVER }: Moment): Candi
   return offers.filter(([holds]) => holds).map(([, candidate]) => candidate);
 }
 
-/** Until a loop has ended, it counts from its first request, and so yields to all that has happened since. */
+/**
+ * Until a loop has ended, it counts from its first request, and so yields to all that has happened since. A request without
+ * an answer always does, so that the finding about its failure wins.
+ */
 function ofRequest({ now, typedRequest: request, story }: Moment): Candidate[] {
   if (!request) return [];
-  const since = now - request.endedAt > LOOP_GAP ? request.endedAt : request.run.since;
-  const isAnswer = !hasFailed(request) && now - request.run.since < ANSWER_FOR;
+  const since =
+    now - request.endedAt > LOOP_GAP && request.run.answers.length > 0 ? request.endedAt : request.run.since;
+  const isAnswer = request.run.failed === 0 && now - request.run.since < ANSWER_FOR;
   const isOvertaken = endOf(story) > since;
   const candidate: Candidate = { tier: isAnswer ? 'answer' : 'news', since, topic: { is: 'request', request } };
   return isOvertaken ? [] : [candidate];
 }
-
-const hasFailed = ({ flow, status }: TypedRequest): boolean => flow.state === 'failed' || status >= 400;
 
 function ofStory({ story, now }: Moment): Candidate[] {
   if (!story) return [];

@@ -69,7 +69,8 @@ function follows(surprise: Surprise, topic: Topic, { now, story, lastAction }: M
   if (topic.is === 'story') {
     // A story that began by itself is an after-effect of the latest action.
     const isOwn = surprise.since >= Math.min(beginningOf(topic.story), topic.story.beganByItself ? actedAt : now);
-    return { 'any-story': true, 'own-story': isOwn, 'own-recap': isOwn && !isMoving(story) }[kind.follows];
+    const isRecap = !isMoving(story);
+    return { 'any-story': true, 'own-story': isOwn, 'any-recap': isRecap, 'own-recap': isOwn && isRecap }[kind.follows];
   }
   const isAboutCluster = topic.is === 'finding' ? topic.finding.severity !== 'note' : topic.is === 'healthy';
   return isAboutCluster && (kind.isPresent || surprise.since >= actedAt);

@@ -6,8 +6,8 @@ interface Kind {
   rank: number;
   /** It describes the present. The others describe an event, which the user's next action outdates. */
   isPresent: boolean;
-  /** Two lines read as cause and effect, so only an outage follows a story that began after it. */
-  follows: 'any-story' | 'own-story' | 'own-recap';
+  /** Two lines read as cause and effect, so only failing requests follow a story that began after them. */
+  follows: 'any-story' | 'own-story' | 'any-recap' | 'own-recap';
 }
 
 const KINDS = {
@@ -17,7 +17,7 @@ const KINDS = {
   unreplaced: { rank: 2, isPresent: true, follows: 'own-story' },
   uncounted: { rank: 3, isPresent: true, follows: 'own-story' },
   'stored-data': { rank: 4, isPresent: false, follows: 'own-story' },
-  some: { rank: 5, isPresent: true, follows: 'own-recap' },
+  some: { rank: 5, isPresent: true, follows: 'any-recap' },
   'too-few': { rank: 6, isPresent: true, follows: 'own-recap' },
   placement: { rank: 7, isPresent: false, follows: 'own-story' },
 } as const satisfies Record<string, Kind>;

@@ -17,8 +17,8 @@ export function stepText(phase: StoryPhase, text: CaptionText): string {
     case 'returning': {
       const nodes = listOf(phase.nodes);
       return plural(phase.nodes.length, {
-        one: `${nodes} is about to rejoin the swarm.`,
-        other: `${nodes} are about to rejoin the swarm.`,
+        one: `${nodes} tries to rejoin the swarm.`,
+        other: `${nodes} try to rejoin the swarm.`,
       });
     }
     case 'draining': {

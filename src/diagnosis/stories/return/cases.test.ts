@@ -89,7 +89,7 @@ testSentences([
       'wait 10',
       '!power-on node2',
     ],
-    says: /^.* node2 is back\. node2 is about to rejoin the swarm/,
+    says: /^.* node2 is back\. node2 tries to rejoin the swarm/,
   },
   {
     name: 'the only manager restarts while clients send',

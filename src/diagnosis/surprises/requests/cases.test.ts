@@ -74,6 +74,25 @@ testSentences([
     ['!partition node3', 'wait 70'],
     /^.* db\.1 (and other tasks )?runs? twice/,
   ),
+  {
+    name: 'a node that has restarted without a leader does not answer either',
+    moves: [
+      'clients 2',
+      '!power-off node2',
+      '!power-off node3',
+      'wait 20',
+      '!power-on node2',
+      'wait 2',
+      '!power-off node1',
+      'wait 25',
+    ],
+    says: /^(?!.*through node1 and node3 fail)/,
+  },
+  {
+    name: 'a firewall stays in the recap of a later story',
+    moves: ['clients 2', '!port-close node4 4789/udp', 'wait 20', docker('service scale -d web=7'), 'wait 8'],
+    says: /^web was scaled.* Requests to web fail, because a firewall on node4/,
+  },
   voting('one of two replicas dies', ['!power-off node5', 'wait 30'], /^The swarm has recovered/, /does not answer/),
   {
     name: 'the services behind a dead gateway are not blamed, and no manager is needed',

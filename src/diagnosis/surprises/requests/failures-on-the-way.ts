@@ -21,7 +21,9 @@ export function failuresOnTheWay(situation: Situation, found: Found): RequestsSu
   const isOnly = all.every(({ cause }) => isEntry(cause) && absences.includes(cause));
   // Requests meet the nodes that the leader has not given up on by turns, and the sentence should not change with each.
   const silent = found.withCode('node-silent').filter(({ figures }) => figures.outage !== null);
-  const nodes = [...new Set([...absences, ...silent].map(({ subject }) => subject.name))].sort();
+  const nodes = [
+    ...new Set([...absences, ...silent, ...found.withCode('node-rejoining')].map(({ subject }) => subject.name)),
+  ].sort();
   return faults.flatMap((fault) => {
     const cause = fault === absences[0] ? ({ is: 'absent-node', nodes, isOnly } as const) : causeOf(fault);
     const own = failing.filter((one) => one.cause === fault).sort((a, b) => a.since.at - b.since.at);

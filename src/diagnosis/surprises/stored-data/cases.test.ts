@@ -58,7 +58,7 @@ const CASES: { name: string; start?: string; moves: string[]; says: RegExp | nul
   {
     name: 'an empty table',
     moves: [...postgres(''), sql('create table notes (line text)'), ...FORCE],
-    says: /without its table, because each task gets a new anonymous volume/,
+    says: /without its table, because that data was in the old task’s anonymous volume/,
   },
   {
     name: 'the image’s volume below the mount',

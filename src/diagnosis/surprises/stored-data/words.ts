@@ -16,7 +16,7 @@ export function storedDataText({ task: name, node, missing }: StoredDataSurprise
     case 'anonymous': {
       const { hides: source } = reason;
       return source === undefined
-        ? t`${task} started without ${data}, because each task gets a new anonymous volume.`
+        ? t`${task} started without ${data}, because that data was in the old task’s anonymous volume.`
         : t`${task} started without ${data}: the data was in an anonymous volume, not in ${source}.`;
     }
     case 'memory':
