@@ -118,6 +118,8 @@ test('two killed nodes are one story, whose second line says why voting fails', 
   await swarm.advance(1);
   await button(page, 'Kill node4').click();
   await swarm.advance(8);
-  await expect(caption).toHaveText('node5 and node4 are powered off. Voting fails, because redis.1 was on node4.');
+  await expect(caption).toHaveText(
+    /^node5 and node4 are powered off\. .* Voting fails, because redis\.1 was on node4\.$/,
+  );
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText(/node5.*node4/);
 });

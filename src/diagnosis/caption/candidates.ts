@@ -22,8 +22,8 @@ export const SOURCES: readonly ((moment: Moment) => Candidate[])[] = [ofPage, of
 
 function ofPage({ now, raftHold, isFollowing, reportAt = NEVER }: Moment): Candidate[] {
   const offers: [unknown, Candidate][] = [
-    [raftHold, { tier: 'exploring', since: now, topic: { is: 'held-messages' } }],
-    [isFollowing, { tier: 'exploring', since: now, topic: { is: 'followed-request' } }],
+    [raftHold, { tier: 'exploring', since: NEVER, topic: { is: 'held-messages' } }],
+    [isFollowing, { tier: 'exploring', since: NEVER, topic: { is: 'followed-request' } }],
     [now >= reportAt, { tier: 'news', since: reportAt, topic: { is: 'report' } }],
     [true, { tier: 'summary', since: -1, topic: { is: 'healthy' } }],
   ];

@@ -34,7 +34,7 @@ export function chooseCaption(moment: Moment): CaptionChoice {
     tier,
     topic,
     story: ['story', 'finding'].includes(topic.is) ? story : null,
-    told: toldBy(topic, moment),
+    told: toldBy(topic),
     surprise: surprises.find((one) => takesSurprise && follows(one, topic, moment)),
     note: topic.is === 'story' ? noteBeside(topic.story, moment) : undefined,
     offer: offerOf(topic, moment),
@@ -55,11 +55,10 @@ function bestOf(candidates: readonly Candidate[]): Candidate & { takesSurprise: 
   return { ...own[0]!, takesSurprise };
 }
 
-/** A finding covers its cause and its effects, but not the other parts of a story that it holds up. */
-function toldBy(topic: Topic, { findings = [] }: Moment): string[] {
+/** A finding does not cover the other parts of a story that it holds up. */
+function toldBy(topic: Topic): string[] {
   if (topic.is === 'story') return topic.story.findings;
-  const own = topic.is === 'finding' ? [topic.finding] : [];
-  return own.flatMap((one) => [one, causeOf(one, findings) ?? one, ...effectsOf(one, findings)]).map(({ id }) => id);
+  return topic.is === 'finding' ? [topic.finding.id] : [];
 }
 
 /** Returns true if the surprise may be the second line of this topic. A note needs its own. */

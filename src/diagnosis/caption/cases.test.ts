@@ -6,6 +6,23 @@ const FIREWALL = ['clients 2', '!port-close node4 4789/udp', 'wait 20'];
 
 testSentences([
   {
+    name: 'a failed request keeps the finding that explains it',
+    start: '1+2',
+    moves: [
+      docker('network create -d overlay n'),
+      docker('service create -q --name api --network n traefik/whoami'),
+      `node1: echo 'server { listen 80; location / { proxy_pass http://api; } }' | docker config create site -`,
+      docker(
+        'service create -q --name proxy --network n -p 80:80 --config src=site,target=/etc/nginx/conf.d/default.conf nginx',
+      ),
+      docker('service scale api=0'),
+      'wait 20',
+      'node1: curl -s localhost',
+      'wait 5',
+    ],
+    says: /^Your request got HTTP 502 after proxy\.1 failed to call/,
+  },
+  {
     name: 'an outage comes before an idle service with the same cause',
     moves: [
       'clients 2',

@@ -203,15 +203,6 @@ test.each(['curl node3:82', 'curl web'])('after %s, a finding offers the request
   expect(shareOf(viewer)).toBe('finding typed');
 });
 
-test('a failed request keeps the finding that explains it', async () => {
-  const viewer = await example('first-swarm');
-  await viewer.run('docker service create --name api --replicas 0 -p 81:80 nginx');
-  await viewer.call({ call: 'advance', seconds: 20 });
-  await viewer.run('curl -s node2:81');
-  await viewer.call({ call: 'advance', seconds: 5 });
-  expect(shareOf(viewer)).toBe('finding typed');
-});
-
 test('a loop gets its spread, and never takes the caption from an election', async () => {
   const viewer = await example('first-swarm');
   await viewer.run('for i in $(seq 12); do curl -s node2; done', 'node4');
