@@ -24,7 +24,7 @@ export function cablesOf(layout: Layout, card: Card): Cable[] {
       const port = turned(layout, { x, y });
       return {
         layer: 'network',
-        box: from({ ...port, y: port.y + TARGET / 2 }, Math.max(8, layout.clientLine - port.y - 4)),
+        box: from({ ...port, y: port.y + TARGET / 2 }, Math.max(18, layout.clientLine - port.y - 4)),
       };
     }),
   ];
