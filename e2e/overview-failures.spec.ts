@@ -30,5 +30,5 @@ test('a worker says why it reconnects, and new tasks stand beside the Raft arcs 
   await swarm.nextUntilDrawn(swarm.stage.getByText('node4 reconnects: it was linked via node3'));
   await swarm.nextUntilDrawn(swarm.drawn('ranking', ' [data-condition="down"]'));
   const arc = (await swarm.stage.locator('[data-raft-link][data-broken]').boundingBox())!;
-  expect((await swarm.stage.locator('.overview-tray').boundingBox())!.x).toBeGreaterThan(arc.x + arc.width);
+  expect((await swarm.stage.locator('.pending-tray').boundingBox())!.x).toBeGreaterThan(arc.x + arc.width);
 });

@@ -8,7 +8,8 @@ import { standingLabels } from '../../../ui/views/overview/labels/standing-label
 import { bandOf, wallsOf } from '../../../ui/views/overview/layout/groups.ts';
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
 import { markFrame } from '../../../ui/views/overview/marks/mark-frame.ts';
-import { overviewModel, serviceLooks } from '../../../ui/views/overview/model/model.ts';
+import { overviewModel } from '../../../ui/views/overview/model/model.ts';
+import { serviceLooks } from '../../../ui/views/parts/columns/service-looks.ts';
 import { testEvery } from '../../fixtures/sample.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
 import { layoutOf, modelOf } from '../../fixtures/ui/overview.ts';

@@ -3,10 +3,9 @@
  * `data-layer` and each control its `data-control`, so that a lesson can hide them without moving anything.
  */
 
-import { plural, t } from '@lingui/core/macro';
+import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { type JSX, Suspense, useCallback, useEffect, useMemo, useRef } from 'react';
-import type { ObjectRef } from '../../../protocol/events.ts';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
@@ -19,7 +18,9 @@ import { boxStyle, type Measure } from '../canvas/geometry.ts';
 import { GoalFlagText } from '../canvas/goals/goal-flag-text.tsx';
 import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
 import type { Moment } from '../canvas/marks/sprite.ts';
-import { OverviewCard, OverviewTile } from './cards/overview-card.tsx';
+import { PendingTray } from '../parts/columns/pending-tray.tsx';
+import { diagramHandlers } from '../parts/columns/pointer.ts';
+import { OverviewCard } from './cards/overview-card.tsx';
 import { useTileMotion } from './cards/tile-motion.ts';
 import { ZoneFrames } from './cards/zone-frames.tsx';
 import { labelsOf, type StandingLabels } from './labels/label.ts';
@@ -29,13 +30,11 @@ import { Islands, Walls } from './lane/islands.tsx';
 import { LaneLabels } from './lane/lane-labels.tsx';
 import { OpenLeader } from './lane/open-leader.tsx';
 import type { Layout } from './layout/layout.ts';
-import type { Tray } from './layout/tray.ts';
 import { markFrame } from './marks/mark-frame.ts';
 import { CutTargets } from './networks/cut-targets.tsx';
 import { NetworkLine, NetworkNames } from './networks/networks.tsx';
 import { ClientLines, PortLabel } from './networks/ports.tsx';
 import { useNodeInSight } from './node-in-sight.ts';
-import { diagramHandlers } from './pointer.ts';
 import type { Subject } from './use-subject.ts';
 import './overview.css';
 
@@ -135,31 +134,6 @@ function NodeFlags({ labels }: { labels: StandingLabels }): JSX.Element | null {
         </div>
       ))}
     </section>
-  );
-}
-
-function PendingTray({
-  tray: { box, title, tiles },
-  subject,
-}: {
-  tray: Tray;
-  subject: readonly ObjectRef[];
-}): JSX.Element {
-  const count = tiles.reduce((sum, { counted }) => sum + (counted?.length ?? 1), 0);
-  return (
-    // biome-ignore lint/a11y/useSemanticElements: the tray is not a form, so it is no fieldset.
-    <div
-      role="group"
-      aria-label={plural(count, { one: '# task without a node', other: '# tasks without a node' })}
-      data-layer="tasks"
-      className="overview-tray"
-      style={boxStyle(box)}
-    >
-      <span>{title}</span>
-      {tiles.map((placed) => (
-        <OverviewTile key={placed.tile.ref} placed={placed} origin={box} canKill={false} subject={subject} />
-      ))}
-    </div>
   );
 }
 

@@ -3,75 +3,40 @@
 import { type JSX, type ReactNode, Suspense, useMemo } from 'react';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
-import { useIsPhone } from '../../state/breakpoints.ts';
 import { useDrawings } from '../../state/drawings.ts';
-import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { stripHeight } from '../canvas/backends/strip-size.ts';
 import { useElementSize } from '../canvas/element-size.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
+import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
+import { CLIENTS_HEIGHT, useStage } from '../parts/columns/use-stage.ts';
 import { ClusterDiagram } from './cluster-diagram.tsx';
 import { layoutOverview } from './layout/layout.ts';
 import { useOverviewModel } from './model/use-model.ts';
 import { ShownList, useWantedList } from './networks/open-backends.ts';
 import { ClientsBar } from './sidebar/clients-card.tsx';
-import { FILE_WIDTH, FileSheet } from './sidebar/file-sheet.tsx';
+import { FileSheet } from './sidebar/file-sheet.tsx';
 import { AddMenu, ServicesBar, ServicesBelow } from './sidebar/services-card.tsx';
 import { Sidebar } from './sidebar/sidebar.tsx';
-import { sidebarWidth } from './sidebar/sidebar-width.ts';
 import { useSubject } from './use-subject.ts';
 
 const ClusterMap = lazyWithRetry(() => import('./map/cluster-map.tsx'));
 const NodeBackends = lazyWithRetry(() => import('./networks/node-backends.tsx'));
 
-/** Below this width the sidebar moves under the picture. */
-const STACKED_BELOW = 720;
-/** In free play, nothing else keeps the services in sight, so a small cluster has its sidebar for longer. So it has in a low lesson. */
-const SMALL = { nodes: 5, stackedBelow: 700, lowStackedBelow: 590 } as const;
-/** A lower picture needs the room of the Clients bar. */
-const LOW_BELOW = 300;
-/** A picture that is larger in both directions is magnified, in steps of a quarter. */
-const USUAL = { width: 1200, height: 420 } as const;
-/** Kept free under a stacked picture, so that the Clients box is in sight if possible. */
-const CLIENTS_HEIGHT = 50;
-/** A lesson also keeps the first service in sight under a stacked picture. */
-const SERVICE_HEIGHT = { phone: 58, desktop: 38 } as const;
 /** The list of backends keeps clear of the client line. */
 const LIST_MARGIN = 14;
 
 export function Overview(): JSX.Element {
-  // The border box includes the scrollbar, so a scrollbar that appears does not change the layout.
-  const [root, { width, height: rounded }] = useElementSize<HTMLDivElement>('border');
-  // Sizes are rounded; one pixel less keeps a fraction from causing a scrollbar.
-  const height = rounded - 1;
   const model = useOverviewModel();
   const subject = useSubject(model);
   const measure = useMeasure();
-  const isPhone = useIsPhone();
   const hasLesson = useHasLesson();
   const hidesFilter = useHiddenParts(({ hidden }) => hidden.includes('filter'));
-  const hidesScale = useHiddenParts(({ hidden }) => hidden.includes('scale'));
   const showsFile = useDrawings(({ file }) => file !== undefined);
-  const isLow = height < LOW_BELOW;
-  const isStaged = useGuide((state) => state.stage !== null);
-  const isSmall = model !== 'too large' && (model?.nodes.length ?? 0) <= SMALL.nodes;
-  const usualBelow = isSmall && !isPhone && !hasLesson && !isStaged ? SMALL.stackedBelow : STACKED_BELOW;
-  const isStacked =
-    width < (isLow && isSmall && hasLesson && !isPhone && !showsFile ? SMALL.lowStackedBelow : usualBelow);
-  // Nobody scrolls during a talk, so the services join the bar.
-  const hasServiceBar = isStaged && isStacked && !isPhone;
-  // In a low picture the bar would hide a quarter of it. A lesson's text points at the bar.
-  const barHeight = isStacked && (hasLesson || hasServiceBar || !isLow) ? CLIENTS_HEIGHT : 0;
-  const serviceHeight = hasLesson ? SERVICE_HEIGHT[isPhone ? 'phone' : 'desktop'] : 0;
-  const free = isStacked ? height - barHeight - serviceHeight : height;
-  // In a step that scales a service, a picture that grows must not push the buttons away.
-  const keepsService = isStacked && hasLesson && !hidesScale;
-  const kept = barHeight + (keepsService ? serviceHeight : 0);
-  const fileWidth = showsFile ? FILE_WIDTH : 0;
-  const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width).width;
-  const zoom = Math.max(1, Math.floor(4 * Math.min((width - sidebar) / USUAL.width, free / USUAL.height)) / 4);
-  const [pictureWidth, pictureHeight] = [Math.floor((width - sidebar) / zoom), Math.floor(free / zoom)];
+  const [root, stage] = useStage(model === 'too large' ? Number.POSITIVE_INFINITY : (model?.nodes.length ?? 0));
+  const { width, height, isStacked, hasServiceBar, barHeight, free, keepsService, kept, fileWidth, zoom } = stage;
+  const { width: pictureWidth, height: pictureHeight } = stage.picture;
   const { list: wanted, isAsked } = useWantedList();
   const listWidth = pictureWidth - 2 * LIST_MARGIN;
   const listHeight = wanted ? stripHeight(listWidth) + 1 : 0;

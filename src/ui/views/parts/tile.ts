@@ -5,6 +5,7 @@ import { liveContainer } from '../../../diagnosis/facts/actual-state.ts';
 import { type ImageKind, imageKind } from '../../../images/kinds/image-kind.ts';
 import { memoized } from '../../../lib/memoized.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
+import type { Place } from '../../../protocol/request-story.ts';
 import type { ContainerView, MachineView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
@@ -168,3 +169,8 @@ export function containerTile(
     ...(runs && container.holds && { holds: container.holds }),
   };
 }
+
+/** Returns true if the tile stands for this place of a followed request. */
+export const isTileOf = (tile: Pick<Tile, 'ref' | 'container'>, place: Place | null): boolean =>
+  place?.is === 'container' &&
+  (tile.ref === place.ref || (tile.container !== null && tile.container === place.container));

@@ -1,7 +1,7 @@
 /** The arcs between the nodes' badges. One arc joins the leader to each node, and carries all that the two exchange. */
 import type { Point } from '../../../state/geometry.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
-import { turned } from './frame.ts';
+import { turned } from '../../parts/columns/frame.ts';
 import type { Card, Layout } from './layout.ts';
 
 const SEGMENTS = 12;

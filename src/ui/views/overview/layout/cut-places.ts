@@ -1,8 +1,8 @@
 /** Finds where the picture's network can be cut by a click: at a node's cables, and in the gaps between the cards. */
 import type { Box, Point } from '../../../state/geometry.ts';
+import { turned } from '../../parts/columns/frame.ts';
 import { TARGET } from '../../parts/sizes.ts';
 import { footOf } from './arcs.ts';
-import { turned } from './frame.ts';
 import type { Card, Layout } from './layout.ts';
 
 export interface Cable {

@@ -3,7 +3,7 @@ import type { Box } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { LOST_AT } from '../../canvas/marks/mark.ts';
 import type { Zone } from '../../canvas/zones.ts';
-import { ADDED, turned } from './frame.ts';
+import { ADDED, turned } from '../../parts/columns/frame.ts';
 import type { Card, Layout } from './layout.ts';
 
 const MARGIN = 4;

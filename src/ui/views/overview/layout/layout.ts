@@ -1,17 +1,16 @@
-/** Lays out the Overview: a pure function from the model and the stage to boxes. `frame.ts` places the nodes, and this fills them. */
+/** Lays out the Overview: a pure function from the model and the stage to boxes. `frameOf` places the nodes, and this fills them. */
 
-import { groupBy } from '../../../../lib/group-by.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { type CardHead, cardHeads } from '../../parts/card-head.ts';
+import type { Heading } from '../../parts/columns/crowded-tiles.ts';
+import { fillEvenly, fillRoom } from '../../parts/columns/fill.ts';
+import { type Frame, frameOf, type Space } from '../../parts/columns/frame.ts';
+import { type PlacedTile, sharedQueue, type TileRoom } from '../../parts/columns/tiles.ts';
+import { placeTray, type Tray } from '../../parts/columns/tray.ts';
 import { TARGET, TILE_SIZES } from '../../parts/sizes.ts';
-import type { Tile } from '../../parts/tile.ts';
 import type { NodeModel, OverviewModel } from '../model/model.ts';
-import { countedTiles, type Heading, namedRows, squareTiles } from './crowded-tiles.ts';
 import { type Fixture, fixturesOf } from './fixtures.ts';
-import { type Frame, frameOf, type Space } from './frame.ts';
 import { type PlacedPort, placePorts } from './ports.ts';
-import { namedLayouts, type PlacedTile, sharedQueue, type TileRoom } from './tiles.ts';
-import { placeTray, type Tray } from './tray.ts';
 
 export interface Card {
   node: NodeModel;
@@ -61,31 +60,17 @@ export function layoutOverview(model: OverviewModel, space: Space, subject: read
       measure: space.measure,
     });
   };
-  const own = model.nodes.map((node, index) => filled(node, index, 0));
+  const fillings = fillEvenly(
+    model.nodes.map(({ tiles, session }) => ({ tiles, isSqueezed: Boolean(session?.missed) })),
+    (index, least) => filled(model.nodes[index]!, index, least),
+  );
   const cards = model.nodes.map((node, index): [string, Card] => {
-    const least = Math.max(0, ...own.map(({ step }, at) => (setsSize(model.nodes[at]!, step, node) ? step : 0)));
-    const { step: _, ...filling } = least > own[index]!.step ? filled(node, index, least) : own[index]!;
+    const { step: _, ...filling } = fillings[index]!;
     const box = boxes[index]!;
     return [node.name, { node, box, head: heads[index]!, ports: placePorts(node, box, isSideways), ...filling }];
   });
   const tray = openLeader ? null : placeTray(model.pending, title, space.measure);
   return { ...frame, model, cards: new Map(cards), tray, inset: space.inset ?? 0 };
-}
-
-/** The sizes of a card's tasks, from the largest on. */
-const STEP = { large: 0, line: 1, squares: 2, counts: 3 } as const;
-
-/**
- * Returns true if `node` must not draw its tasks larger than `other` does. A fuller node must not look emptier, and a service that is
- * squares or a count on one node is so on all. A node that has lost room to its missed heartbeats does not shrink the others.
- */
-function setsSize(other: NodeModel, step: number, node: NodeModel): boolean {
-  const [count, more] = [node.tiles.length, other.tiles.length];
-  if (count < 2 || other.session?.missed) return false;
-  if (step <= STEP.squares && more > count && more <= 3 * count) return true;
-  const repeated = ({ tiles }: NodeModel): (string | null)[] =>
-    [...groupBy(tiles, ({ serviceId }) => serviceId)].flatMap(([id, all]) => (id && all.length > 1 ? id : []));
-  return step >= STEP.squares && repeated(other).some((id) => repeated(node).includes(id));
 }
 
 type Filling = Omit<Card, 'node' | 'box' | 'head' | 'ports'> & { step: number };
@@ -114,18 +99,9 @@ function fill(node: NodeModel, body: Box, leastStep: number, { model, isSideways
   const isParted =
     node.holdings.volumes.some((volume) => volume.isParted) && roomy.fixtures.length >= compact.fixtures.length;
   const choices = isParted ? [roomy] : roomy.fixtures.length < compact.fixtures.length ? [compact] : plans;
-  for (const layOut of namedLayouts(node.tiles))
-    for (const { room, fixtures, foot } of choices) {
-      const tiles = node.tiles.length > 0 ? layOut(room) : [];
-      const step = tiles?.[0]?.face.size === 'line' ? STEP.line : STEP.large;
-      if (tiles && step >= leastStep)
-        return { tiles, headings: [], queue: null, rails, railPitch, fixtures, foot, step };
-    }
-  const { room, fixtures, foot } = choices.at(-1)!;
-  const isKept = ({ ref }: Tile): boolean => kept.includes(ref);
-  const rows = isSideways && leastStep <= STEP.line ? namedRows(node.tiles, room) : null;
-  const squares = !rows && leastStep <= STEP.squares ? squareTiles(node.tiles, room, isKept) : null;
-  const { tiles, headings } = squares ?? { tiles: rows ?? countedTiles(node.tiles, room, isKept), headings: [] };
-  const step = rows ? STEP.line : squares ? STEP.squares : STEP.counts;
-  return { tiles, headings, queue: sharedQueue(tiles, room.box), rails: [], railPitch, fixtures, foot, step };
+  const rooms = choices.map(({ room }) => room);
+  const { tiles, headings, step, room, isCrowded } = fillRoom(node.tiles, rooms, leastStep, kept);
+  const { fixtures, foot } = choices[rooms.indexOf(room)]!;
+  const queue = isCrowded ? sharedQueue(tiles, room.box) : null;
+  return { tiles, headings, queue, rails: isCrowded ? [] : rails, railPitch, fixtures, foot, step };
 }

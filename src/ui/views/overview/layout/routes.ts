@@ -3,12 +3,12 @@
 import type { RequestView } from '../../../../protocol/network-view.ts';
 import type { Point } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
+import { turned } from '../../parts/columns/frame.ts';
+import type { PlacedTile } from '../../parts/columns/tiles.ts';
 import { TILE_SIZES } from '../../parts/sizes.ts';
 import type { Tile } from '../../parts/tile.ts';
-import { turned } from './frame.ts';
 import type { Card, Layout } from './layout.ts';
 import { portOf } from './ports.ts';
-import type { PlacedTile } from './tiles.ts';
 
 /** Returns the point of the line at `across` that is level with a point, along the row of nodes. */
 export const level = (layout: Layout, point: Point, across: number): Point =>

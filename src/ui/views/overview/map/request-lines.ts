@@ -3,7 +3,7 @@ import type { Party, Place, RequestStep } from '../../../../protocol/request-sto
 import type { Box, Point, View } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
 import { boxAround, usualRest } from '../../canvas/request/story-marks.ts';
-import { isTileOf } from '../model/followed-model.ts';
+import { isTileOf } from '../../parts/tile.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { riftLines, sessionDrop } from './routes.ts';
 import { cardBox, onScreen, type Scene } from './scene.ts';

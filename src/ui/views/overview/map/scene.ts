@@ -5,7 +5,7 @@ import type { Size } from '../../canvas/element-size.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import { MOST_SIDES } from '../../canvas/tools/cuts.ts';
 import type { Zone } from '../../canvas/zones.ts';
-import { placeTray, type Tray } from '../layout/tray.ts';
+import { placeTray, type Tray } from '../../parts/columns/tray.ts';
 import type { MapModel } from './map-model.ts';
 import { type Group, type NodePositions, positionNodes } from './node-positions.ts';
 

@@ -2,6 +2,7 @@
  * The Overview's model while a request is followed. It has the same frame, and every place of the whole story, so that nothing
  * comes or goes from one step to the next.
  */
+
 import { t } from '@lingui/core/macro';
 import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
 import type { Party, Place, RequestStep, RequestStory } from '../../../../protocol/request-story.ts';
@@ -9,17 +10,14 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
 import { machineNamed, serviceWithId } from '../../../state/rows.ts';
 import { shortener } from '../../canvas/task-names.ts';
-import { containerTile, type ServiceLook, type Tile } from '../../parts/tile.ts';
-import { MOST_NODES, MOST_TASKS, type NodeModel, type OverviewModel, overviewModel } from './model.ts';
+import { MOST_NODES } from '../../parts/columns/plan.ts';
+import { containerTile, isTileOf, type ServiceLook, type Tile } from '../../parts/tile.ts';
+import { MOST_TASKS, type NodeModel, type OverviewModel, overviewModel } from './model.ts';
 
 /** A cluster of this size follows a request on its map. In a larger one, the map has no room for the nodes' names. */
 export const followsOnMap = ({ machines }: Snapshot): boolean => machines.length >= 20 && machines.length <= 100;
 
 const placesOf = ({ sender, receiver, way }: RequestStep): Place[] => [sender, ...way, receiver ?? sender];
-
-export const isTileOf = (tile: Pick<Tile, 'ref' | 'container'>, place: Place | null): boolean =>
-  place?.is === 'container' &&
-  (tile.ref === place.ref || (tile.container !== null && tile.container === place.container));
 
 export function followedModel(
   snapshot: Snapshot,

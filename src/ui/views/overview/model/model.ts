@@ -3,41 +3,33 @@
  * stays equal from one heartbeat to the next and React has nothing to do.
  */
 
-import { type AskedDrawings, DRAWINGS, type Drawing } from '../../../../course/format/page-parts.ts';
+import type { AskedDrawings, Drawing } from '../../../../course/format/page-parts.ts';
 import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
 import { isOfSession } from '../../../../protocol/highlight.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { eventsUpTo, firstEventAt } from '../../../state/event-log.ts';
-import { nodeOfMachine } from '../../../state/rows.ts';
+import { machineNamed, nodeOfMachine } from '../../../state/rows.ts';
 import { loadsOn } from '../../../state/task-loads.ts';
 import { dispatcherOf } from '../../canvas/dispatcher-of.ts';
-import { type Island, islandsOf } from '../../canvas/islands.ts';
-import { linkNotes } from '../../canvas/link-notes.ts';
-import { type Belief, beliefOf, statusLine } from '../../canvas/node-line.ts';
-import { nodeOrder } from '../../canvas/node-order.ts';
 import { isOffOverlay } from '../../canvas/node-problems.ts';
-import { isAlive, nodeStatus } from '../../canvas/node-status.ts';
-import { shortNames, withoutSharedPrefix } from '../../canvas/short-names.ts';
-import { cutsOf } from '../../canvas/tools/cuts.ts';
-import { type Zone, zonesOf } from '../../canvas/zones.ts';
-import type { CardNode } from '../../parts/card-head.ts';
+import { isAlive } from '../../canvas/node-status.ts';
+import { type Shown, tilesByMachine } from '../../parts/columns/node-tiles.ts';
+import { type ColumnNode, type ColumnPlan, columnPlan } from '../../parts/columns/plan.ts';
 import type { Detail, ServiceLook, Tile } from '../../parts/tile.ts';
 import { type Capacity, capacityOf, waitingForRoom } from './capacity.ts';
-import { cardDetails, tokenDetails } from './details.ts';
+import { cardDetails, tileDetails, tokenDetails } from './details.ts';
 import { type Holdings, holdingsOf } from './holdings.ts';
 import { type Loop, loopOf } from './loop.ts';
 import { type NamedMark, namedMarks } from './named-marks.ts';
-import { isOn, type NetworkModel, networksOf, type Ports, portsOf } from './networks.ts';
-import { type Shown, tilesByMachine } from './node-tiles.ts';
+import { isOn, type Ports, portsOf } from './networks.ts';
 import { type Passage, passageOf } from './passage.ts';
 import { type RaftModel, raftOf } from './raft-model.ts';
 import { type Rank, ranksOf } from './ranking.ts';
 import { imageText, transferOf } from './registry.ts';
 import { fatalSilence, lostRelay, type Session, sessionOf } from './sessions.ts';
 
-export interface NodeModel extends CardNode, Ports {
+export interface NodeModel extends ColumnNode, Ports {
   address: string;
-  belief: Belief | null;
   isInSwarm: boolean;
   session: Session | null;
   rank: Rank | null;
@@ -47,8 +39,6 @@ export interface NodeModel extends CardNode, Ports {
   isReachable: boolean;
   /** Its overlay traffic can reach most other nodes. */
   isConnected: boolean;
-  /** The index of its side of a partition; -1 if there is none. */
-  island: number;
   capacity: Capacity | null;
   tiles: Tile[];
   /** The ids of the networks that it is on. */
@@ -66,37 +56,28 @@ interface Following {
   isExcerpt: boolean;
 }
 
-export interface OverviewModel {
-  /** Island by island, zone by zone, and managers first. */
+export interface OverviewModel extends ColumnPlan {
   nodes: NodeModel[];
   /** Tasks without a node, and those whose assignment has not left the leader. */
   pending: Tile[];
-  /** Top to bottom; ingress is last, next to the ports. */
-  networks: NetworkModel[];
   raft: RaftModel | null;
   /** The host to which the sessions lead. */
   leader: string | null;
-  /** The leader shows its components, and this task in them. */
-  isLeaderOpen: boolean;
+  /** The task that is shown in the leader's components. */
   passage: Passage | null;
   /** Takes the place of the leader's components. */
   loop: Loop | null;
   registry: string[] | null;
-  zones: Zone[];
-  islands: Island[];
   named: NamedMark[];
   /** A labelled message is under way, so all else in the lane steps back. */
   isSending: boolean;
   /** A mechanism is prominent, so routine traffic fades. */
   isCalmed: boolean;
-  /** The drawings that are asked for. */
-  drawings: Drawing[];
   /** Set while a request is followed. */
   following?: Following;
 }
 
-/** A larger cluster is drawn on the map. Of a request through it, an excerpt is shown. */
-export const MOST_NODES = 12;
+/** A cluster with more tasks is drawn on the map. Of a request through it, an excerpt is shown. */
 export const MOST_TASKS = 900;
 
 /** An event leaves its mark for this long. It covers the default restart delay. */
@@ -115,12 +96,6 @@ const CALMING: readonly Drawing[] = [
   'secret',
 ];
 
-/** Returns the colour and short name of each service, by its name. */
-export function serviceLooks({ services }: Snapshot): Map<string, ServiceLook> {
-  const labels = shortNames(services);
-  return new Map(services.map(({ id, name, hueIndex }) => [name, { hueIndex, label: labels.get(id) ?? name }]));
-}
-
 /** `looks` may include earlier services, for containers that outlive the last manager. */
 export function overviewModel(
   snapshot: Snapshot,
@@ -136,7 +111,8 @@ export function overviewModel(
   );
   let earlier: readonly TraceEvent[] | undefined;
   const past = (): readonly TraceEvent[] => (earlier ??= eventsUpTo(events, eventCount));
-  const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
+  const plan = columnPlan(snapshot, shown.machines, asked);
+  const { islands, networks } = plan;
   const leader = dispatcherOf(snapshot);
   const topics = snapshot.highlights?.map(({ topic }) => topic) ?? [];
   const isSending =
@@ -146,73 +122,57 @@ export function overviewModel(
   const ranks =
     asked.ranking === undefined ? ranksOf(snapshot, passing, looks, false) : ranksOf(snapshot, past(), looks, true);
   if (asked.ranking === undefined && !isAboutPlacing(snapshot, ranks)) ranks.clear();
-  const tiles = tilesByMachine(snapshot, shown, looks, asked);
-  const hostNames = withoutSharedPrefix(shown.machines.map(({ name }) => name));
-  const { odd } = cutsOf(snapshot);
-  const islands = islandsOf(snapshot);
+  const tiles = tilesByMachine(snapshot, shown, looks, {
+    keepsReplaced: asked.replaced !== undefined,
+    detailsOf: (host, tile, task) => tileDetails(asked, host, tile, task),
+  });
   const waiting = waitingForRoom(snapshot);
-  const networks = networksOf(snapshot);
-  const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
-  const nodes = shown.machines
-    .map((machine, index): NodeModel => {
-      const { name, address, power } = machine;
-      const node = nodeOfMachine(snapshot, name);
-      const status = nodeStatus(machine, node, snapshot);
-      status.notes.push(...linkNotes(name, odd, snapshot.links));
-      const belief = beliefOf(machine, node, snapshot);
-      const transfer = asked.registry === undefined ? '' : transferOf(machine, snapshot, past());
-      const isInSwarm = machine.swarm !== 'inactive' || (!power && node !== undefined);
-      const own = tiles.get(name) ?? [];
-      const session = sessionOf(machine, status, leader, snapshot);
-      if (session && asked['node-heartbeat'] !== undefined) session.missed ??= fatalSilence(name, snapshot, past());
-      if (session && isSending) session.lostRelay = lostRelay(name, snapshot, recent);
-      return {
-        ...status,
-        line: statusLine(status, belief !== null),
-        belief,
-        name,
-        shortName: hostNames[index]!,
-        address,
-        isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
-        isInSwarm,
-        session,
-        rank: ranks.get(name) ?? null,
-        holdings: holdingsOf(machine, snapshot, recent, asked.certificate !== undefined),
-        details: [
-          ...cardDetails(asked, machine, snapshot),
-          ...(asked.token === undefined ? [] : tokenDetails(machine, past())),
-          ...(transfer ? [{ text: transfer }] : []),
-        ],
-        power,
-        isReachable: isAlive(machine) && machine.cable,
-        // An island's networks end at its shore, and work within it.
-        isConnected: !isOffOverlay(islands.length > 0 ? { ...snapshot, links: [] } : snapshot, machine),
-        island: islands.findIndex(({ hosts }) => hosts.includes(name)),
-        capacity: capacityOf(machine, snapshot, waiting),
-        tiles: own,
-        networks: networks.flatMap((one) => (isInSwarm && isOn(one, machine, own, snapshot) ? one.id : [])),
-        mayFillCores: loadsOn(snapshot, machine).length >= Math.max(1, machine.cpus),
-        ...portsOf(machine, snapshot),
-      };
-    })
-    .sort(nodeOrder(snapshot, zones));
+  const nodes = plan.nodes.map((column): NodeModel => {
+    const machine = machineNamed(snapshot, column.name)!;
+    const { name, address, power } = machine;
+    const node = nodeOfMachine(snapshot, name);
+    const transfer = asked.registry === undefined ? '' : transferOf(machine, snapshot, past());
+    const isInSwarm = machine.swarm !== 'inactive' || (!power && node !== undefined);
+    const own = tiles.get(name) ?? [];
+    const session = sessionOf(machine, column, leader, snapshot);
+    if (session && asked['node-heartbeat'] !== undefined) session.missed ??= fatalSilence(name, snapshot, past());
+    if (session && isSending) session.lostRelay = lostRelay(name, snapshot, recent);
+    return {
+      ...column,
+      address,
+      isInSwarm,
+      session,
+      rank: ranks.get(name) ?? null,
+      holdings: holdingsOf(machine, snapshot, recent, asked.certificate !== undefined),
+      details: [
+        ...cardDetails(asked, machine, snapshot),
+        ...(asked.token === undefined ? [] : tokenDetails(machine, past())),
+        ...(transfer ? [{ text: transfer }] : []),
+      ],
+      isReachable: isAlive(machine) && machine.cable,
+      // An island's networks end at its shore, and work within it.
+      isConnected: !isOffOverlay(islands.length > 0 ? { ...snapshot, links: [] } : snapshot, machine),
+      capacity: capacityOf(machine, snapshot, waiting),
+      tiles: own,
+      networks: networks.flatMap((one) => (isInSwarm && isOn(one, machine, own, snapshot) ? one.id : [])),
+      mayFillCores: loadsOn(snapshot, machine).length >= Math.max(1, machine.cpus),
+      ...portsOf(machine, snapshot),
+    };
+  });
   const showsComponents = asked.leader !== undefined;
   const loop = asked.loop === undefined || showsComponents ? null : loopOf(snapshot, past(), asked.loop);
   return {
+    ...plan,
     nodes,
     pending: tiles.get(null) ?? [],
-    networks,
     raft: raftOf(snapshot),
     leader,
     isLeaderOpen: showsComponents || loop !== null,
     loop,
-    registry: asked.registry === undefined ? null : (snapshot.pushedImages ?? []).map(imageText),
+    registry: plan.hasRegistry ? (snapshot.pushedImages ?? []).map(imageText) : null,
     passage: showsComponents && leader ? passageOf(snapshot, events) : null,
-    zones,
-    islands,
     named: namedMarks(snapshot, events, asked),
     isSending,
-    drawings: DRAWINGS.filter((name) => asked[name] !== undefined),
     isCalmed:
       nodes.some(({ rank, holdings }) => rank || holdings.certificate) ||
       CALMING.some((name) => asked[name] !== undefined),

@@ -1,20 +1,11 @@
-/** The overlay networks, the nodes that are on them, and each node's published ports. */
+/** Tells which networks a node is on, and which ports it publishes. */
+
 import { isOutOfContact } from '../../../../diagnosis/facts/actual-state.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { openHostPorts } from '../../../state/host-ports.ts';
 import { nodeWithId } from '../../../state/rows.ts';
-import { shortNames } from '../../canvas/short-names.ts';
+import type { NetworkModel } from '../../parts/columns/networks.ts';
 import type { Tile } from '../../parts/tile.ts';
-
-export interface NetworkModel {
-  id: string;
-  name: string;
-  /** Without its stack's prefix. */
-  label: string;
-  isEncrypted?: true;
-  /** Selects its colour. */
-  position: number | 'ingress';
-}
 
 export interface Ports {
   ports: number[];
@@ -61,41 +52,4 @@ export function portsOf(machine: MachineView, snapshot: Snapshot): Ports {
   const hostPorts = sorted.filter((port) => !mesh.some(({ published }) => published === port));
   const lacking = listed.map(({ published }) => published).filter((port) => port > 0 && !ports.has(port));
   return { ports: sorted, hostPorts, lackingPorts: [...new Set(lacking)] };
-}
-
-export function networksOf({ networks = [], network, machines }: Snapshot): NetworkModel[] {
-  const known = new Map<string, { name: string; ingress: boolean; isOverlay: boolean }>();
-  for (const { id, name, ingress, driver } of networks)
-    known.set(id, { name, ingress, isOverlay: driver === 'overlay' });
-  for (const { network: id, name, ingress } of network?.overlays ?? [])
-    known.set(id, { name, ingress, isOverlay: true });
-  const all = [...known].map(([id, facts]) => ({ id, ...facts }));
-  const stacks = new Map(networks.map(({ id, stack }) => [id, stack]));
-  const drawn = all.filter(({ ingress, isOverlay }) => ingress || isOverlay);
-  // Without a manager, only the containers' names tell a network's stack. A longer label would move the nodes.
-  const stackByName = (name: string): string | null => {
-    const [stack] = name.split('_');
-    const isInStack = machines.some(({ containers }) => containers.some((one) => one.name.startsWith(`${stack}_`)));
-    return isInStack ? stack! : null;
-  };
-  const labels = shortNames(
-    drawn.map(({ id, name }) => ({ id, name, stack: stacks.has(id) ? (stacks.get(id) ?? null) : stackByName(name) })),
-  );
-  const isEncrypted = (id: string): boolean =>
-    networks.some((one) => one.id === id && one.encrypted) ||
-    (network?.overlays ?? []).some((one) => one.network === id && one.encrypted);
-  const named = (id: string, name: string): Omit<NetworkModel, 'position'> => ({
-    id,
-    name,
-    label: labels.get(id) ?? name,
-    ...(isEncrypted(id) && { isEncrypted: true }),
-  });
-  return [
-    ...all
-      .filter(({ ingress }) => !ingress)
-      .flatMap(({ id, name, isOverlay }, position) => (isOverlay ? [{ ...named(id, name), position }] : [])),
-    ...all
-      .filter(({ ingress }) => ingress)
-      .map(({ id, name }) => ({ ...named(id, name), position: 'ingress' as const })),
-  ];
 }

@@ -7,9 +7,10 @@ import { filterSnapshot, useFilter } from '../../../state/filter.ts';
 import { usePreview } from '../../../state/preview-state.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { withPreview } from '../../canvas/with-preview.ts';
+import { MOST_NODES } from '../../parts/columns/plan.ts';
+import { allLooks } from '../../parts/columns/service-looks.ts';
 import { followedModel, followsOnMap } from './followed-model.ts';
-import { knownLooks } from './known-looks.ts';
-import { MOST_NODES, MOST_TASKS, type OverviewModel, overviewModel, serviceLooks } from './model.ts';
+import { MOST_TASKS, type OverviewModel, overviewModel } from './model.ts';
 
 /** With more tasks than this, the model is built a few times a second instead of for every snapshot. */
 const BUSY = { tasks: 120, intervalMs: 250 } as const;
@@ -52,7 +53,7 @@ function currentModel(): ModelState {
   const { snapshot } = useCluster.getState();
   if (!snapshot?.followed) return restingModel();
   if (followsOnMap(snapshot)) return 'too large';
-  const looks = new Map([...knownLooks, ...serviceLooks(snapshot)]);
+  const looks = allLooks(snapshot);
   return followedModel(snapshot, snapshot.followed, looks, useDrawings.getState());
 }
 
@@ -62,6 +63,6 @@ function restingModel(): ModelState {
   const whole = withPreview(snapshot, usePreview.getState().preview);
   const shown = filterSnapshot(whole, useFilter.getState().text);
   if (shown.machines.length > MOST_NODES || shown.tasks.length > MOST_TASKS) return 'too large';
-  const looks = new Map([...knownLooks, ...serviceLooks(whole)]);
+  const looks = allLooks(whole);
   return overviewModel(whole, shown, looks, events.list, useDrawings.getState());
 }

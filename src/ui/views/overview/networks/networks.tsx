@@ -7,12 +7,12 @@ import { Tooltip } from '../../../components/tooltip.tsx';
 import { networkColour } from '../../../look/network-colour.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { type Polyline, pathOf } from '../../canvas/geometry.ts';
+import { turned } from '../../parts/columns/frame.ts';
+import type { NetworkModel } from '../../parts/columns/networks.ts';
+import { useFollowedNetworks, useHighlight } from '../../parts/highlight.ts';
 import { Term } from '../../parts/term.tsx';
-import { useFollowedNetworks, useHighlight } from '../highlight.ts';
-import { turned } from '../layout/frame.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import { level, wireOf } from '../layout/routes.ts';
-import type { NetworkModel } from '../model/networks.ts';
 import './networks.css';
 
 /** An upright lane begins this far before the first card. */

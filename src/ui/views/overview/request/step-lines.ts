@@ -7,13 +7,13 @@ import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { LOST_AT } from '../../canvas/marks/mark.ts';
 import { boxAround, usualRest } from '../../canvas/request/story-marks.ts';
-import { turned } from '../layout/frame.ts';
+import { turned } from '../../parts/columns/frame.ts';
+import type { PlacedTile } from '../../parts/columns/tiles.ts';
+import { isTileOf } from '../../parts/tile.ts';
 import { shoresOf } from '../layout/groups.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import { portBox, portOf } from '../layout/ports.ts';
 import { level, onFarEdge, placedWith, portPoint, wayFrom } from '../layout/routes.ts';
-import type { PlacedTile } from '../layout/tiles.ts';
-import { isTileOf } from '../model/followed-model.ts';
 
 const INTERNET = { w: 76, h: 22 } as const;
 /** From a corner to a line that leaves the box there. */

@@ -6,8 +6,6 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { shortImage } from '../../parts/tile.ts';
 import { fileEntries, ignoredKeys } from './file-entries.ts';
 
-export const FILE_WIDTH = 172;
-
 export function FileSheet(): JSX.Element {
   const file = useCluster(({ snapshot }) => snapshot?.commands?.file);
   const services = useCluster(({ snapshot }) => snapshot?.services);

@@ -6,10 +6,10 @@ import { useDrawings } from '../../../state/drawings.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { useSettings } from '../../../state/settings.ts';
 import { useIsVisited, useVisitorSwitch } from '../../canvas/visitors/use-visitors.ts';
+import type { SidebarWidth } from '../../parts/columns/sidebar-width.ts';
 import { ClientsCard } from './clients-card.tsx';
 import { ServicesCard } from './services-card.tsx';
 import { planSidebar, type SidebarPlan } from './sidebar-plan.ts';
-import type { SidebarWidth } from './sidebar-width.ts';
 
 export const Sidebar = memo(function Sidebar(props: SidebarWidth & { height: number }): JSX.Element {
   const plan = usePlan(props.height);

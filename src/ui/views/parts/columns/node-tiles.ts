@@ -1,6 +1,5 @@
 /** Selects the tasks and containers that get a tile, node by node. */
 import { t } from '@lingui/core/macro';
-import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
 import { stopCause } from '../../../../diagnosis/facts/actual-state.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
@@ -9,8 +8,7 @@ import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../../st
 import { loadOf } from '../../../state/task-loads.ts';
 import { taskCondition } from '../../canvas/task-condition.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown } from '../../canvas/task-states.ts';
-import { containerTile, type ServiceLook, type Tile, taskTile } from '../../parts/tile.ts';
-import { tileDetails } from './details.ts';
+import { containerTile, type Detail, type ServiceLook, type Tile, taskTile } from '../tile.ts';
 
 /** A replacement says for this long that it is new. */
 const NEW_FOR: Micros = 20_000_000;
@@ -18,11 +16,19 @@ const NEW_FOR: Micros = 20_000_000;
 /** The rows that pass the filter. */
 export type Shown = Pick<Snapshot, 'machines' | 'tasks'>;
 
+interface Options {
+  /** A task that has been replaced stays for as long as its container does. */
+  keepsReplaced?: boolean;
+  detailsOf?(host: MachineView, tile: Tile, task?: TaskView): Detail[];
+  /** Returns the host that shows a task, or null if it waits. By default, a task appears once its assignment has arrived. */
+  hostOf?(task: TaskView): string | null;
+}
+
 export function tilesByMachine(
   snapshot: Snapshot,
   shown: Shown,
   looks: ReadonlyMap<string, ServiceLook>,
-  asked: AskedDrawings,
+  { keepsReplaced = false, detailsOf, hostOf }: Options,
 ): Map<string | null, Tile[]> {
   const endpoints = new Map(snapshot.network?.endpoints.map((endpoint) => [endpoint.container, endpoint]));
   const networksOf = (container: string): string[] =>
@@ -30,7 +36,7 @@ export function tilesByMachine(
   const tiles = new Map<string | null, Tile[]>();
   const add = (machine: string | null, tile: Tile, task?: TaskView): void => {
     const host = machineNamed(snapshot, machine);
-    const details = host ? tileDetails(asked, host, tile, task) : [];
+    const details = (host && detailsOf?.(host, tile, task)) ?? [];
     if (details.length > 0) tile.details = details;
     const load = loadOf(snapshot, tile.container);
     if (load) tile.load = load.isWorker ? 'worker' : 'server';
@@ -38,7 +44,7 @@ export function tilesByMachine(
   };
 
   const isKept = ({ successor, containerId }: TaskView): boolean =>
-    asked.replaced !== undefined && successor !== null && containerId !== null;
+    keepsReplaced && successor !== null && containerId !== null;
   const current = currentTasks(shown.tasks, snapshot.now, isKept);
   const untold = untoldLosses(current, snapshot);
   const tasks = current.filter((task) => isKept(task) || !(isScaledAway(task, snapshot) || untold.has(task)));
@@ -53,7 +59,7 @@ export function tilesByMachine(
   );
   const updated = justUpdated(snapshot);
   const isNew = ({ state, since }: TaskView): boolean =>
-    asked.replaced !== undefined || state !== 'running' || snapshot.now < since + NEW_FOR;
+    keepsReplaced || state !== 'running' || snapshot.now < since + NEW_FOR;
   const successors = new Set(tasks.map(({ successor }) => successor));
   for (const task of tasks) {
     const machine = machineNamed(snapshot, task.machine);
@@ -71,7 +77,8 @@ export function tilesByMachine(
     });
     if (task.successor || (successors.has(task.id) && !isWantedDown(task) && isNew(task)))
       tile.generation = task.successor ? 'old' : 'new';
-    if (!machine || !isUndelivered(task, machine)) add(task.machine, tile, task);
+    if (hostOf) add(hostOf(task), tile, task);
+    else if (!machine || !isUndelivered(task, machine)) add(task.machine, tile, task);
     // The task waits at the leader, until the mark of its assignment takes over.
     else if (!isWantedDown(task) && !isTravelling(task, snapshot))
       add(null, { ...tile, isAssigned: true, label: `${tile.label} → ${machine.name}` });

@@ -5,8 +5,8 @@ import type { RequestStep } from '../../../protocol/request-story.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
 import { followedIn } from '../../state/followed.ts';
 import { nodeWithId, splitRef } from '../../state/rows.ts';
-import type { Tile } from '../parts/tile.ts';
-import { isTileOf } from './model/followed-model.ts';
+import type { Tile } from './tile.ts';
+import { isTileOf } from './tile.ts';
 
 export type Highlight = 'selected' | 'hovered' | 'related' | 'subject' | undefined;
 

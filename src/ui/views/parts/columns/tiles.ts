@@ -2,9 +2,9 @@
 import { groupBy } from '../../../../lib/group-by.ts';
 import type { Box } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import { LINE, QUEUE, TILE_SIZES } from '../../parts/sizes.ts';
-import type { Tile } from '../../parts/tile.ts';
-import { lineWidth, type TileFace, tileFace } from '../../parts/tile-face.ts';
+import { LINE, QUEUE, TILE_SIZES } from '../sizes.ts';
+import type { Tile } from '../tile.ts';
+import { lineWidth, type TileFace, tileFace } from '../tile-face.ts';
 
 export interface PlacedTile {
   tile: Tile;

@@ -1,9 +1,9 @@
 /** Handles selection, hover and the context menu for every element with a `data-ref`, at the picture's root. */
 
 import type { DOMAttributes, MouseEvent } from 'react';
-import type { ObjectRef } from '../../../protocol/events.ts';
-import { useCluster } from '../../state/cluster-store.ts';
-import { showTerminal } from '../../state/dock.ts';
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { showTerminal } from '../../../state/dock.ts';
 
 /** Tooltips are portals, whose events bubble through React although they lie outside the picture. */
 function targetOf({ target, currentTarget }: MouseEvent): Element | null {

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import { SMALL_TYPE, TILE_SIZES } from '../../parts/sizes.ts';
-import type { Tile } from '../../parts/tile.ts';
-import { lineWidth } from '../../parts/tile-face.ts';
+import { SMALL_TYPE, TILE_SIZES } from '../sizes.ts';
+import type { Tile } from '../tile.ts';
+import { lineWidth } from '../tile-face.ts';
 import { countedTiles } from './crowded-tiles.ts';
 import type { PlacedTile } from './tiles.ts';
 

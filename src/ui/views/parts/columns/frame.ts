@@ -10,8 +10,8 @@ import type { Drawing } from '../../../../course/format/page-parts.ts';
 import type { Box, Point } from '../../../state/geometry.ts';
 import { clipped, rulerOf } from '../../canvas/fit-words.ts';
 import type { Measure, Polyline } from '../../canvas/geometry.ts';
-import { CARD_FORMS, type CardForm, LINE, SMALL_TYPE, TARGET } from '../../parts/sizes.ts';
-import { MOST_NODES, type NodeModel, type OverviewModel } from '../model/model.ts';
+import { CARD_FORMS, type CardForm, LINE, SMALL_TYPE, TARGET } from '../sizes.ts';
+import { type ColumnPlan, MOST_NODES } from './plan.ts';
 
 export interface Space {
   width: number;
@@ -22,11 +22,6 @@ export interface Space {
   inset?: number;
   measure: Measure;
 }
-
-/** All that a frame may depend on. */
-export type Plan = Pick<OverviewModel, 'networks' | 'zones' | 'isLeaderOpen' | 'registry' | 'drawings'> & {
-  nodes: readonly Pick<NodeModel, 'name' | 'island' | 'notes'>[];
-};
 
 export interface Frame {
   isSideways: boolean;
@@ -81,7 +76,7 @@ const DRAWING_LINES: Partial<Record<Drawing, [number, number]>> = {
 };
 
 /** Returns the height that every card keeps for the drawings that are asked for, and for the nodes' labels. */
-function askedHeight({ drawings, nodes }: Plan, isSideways: boolean): number {
+function askedHeight({ drawings, nodes }: ColumnPlan, isSideways: boolean): number {
   const labels = Math.max(0, ...nodes.map(({ notes }) => notes.filter(({ icon }) => icon === 'label').length));
   const lines = drawings.map((name) => DRAWING_LINES[name]?.[isSideways ? 1 : 0] ?? 0);
   return LINE * (sum(lines) + (isSideways ? Math.min(1, labels) : labels));
@@ -90,7 +85,7 @@ function askedHeight({ drawings, nodes }: Plan, isSideways: boolean): number {
 const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
 
 /** Returns null if the cluster needs the map. */
-export function frameOf(plan: Plan, space: Space): Frame | null {
+export function frameOf(plan: ColumnPlan, space: Space): Frame | null {
   if (plan.nodes.length > MOST_NODES) return null;
   return space.width < 520 || space.height > space.width ? sidewaysFrame(plan, space) : uprightFrame(plan, space);
 }
@@ -102,7 +97,7 @@ export function turned<Shape extends Point>({ isSideways }: Pick<Frame, 'isSidew
 }
 
 /** Tells for each node what lies between it and the one before. */
-function bordersOf({ nodes, zones }: Plan): { isWall: boolean; opensZone: boolean; isZoneEdge: boolean }[] {
+function bordersOf({ nodes, zones }: ColumnPlan): { isWall: boolean; opensZone: boolean; isZoneEdge: boolean }[] {
   const zoneOf = (index: number): number => zones.findIndex(({ hosts }) => hosts.includes(nodes[index]?.name ?? ''));
   return nodes.map(({ island }, index) => {
     const isWall = index > 0 && nodes[index - 1]!.island !== island;
@@ -117,10 +112,10 @@ const startsOf = (gaps: readonly number[], start: number, size: number): number[
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-const lanesOf = ({ networks }: Plan, last: number, pitch: number): Map<string, number> =>
+const lanesOf = ({ networks }: ColumnPlan, last: number, pitch: number): Map<string, number> =>
   new Map(networks.map(({ id }, index) => [id, Math.round(last - (networks.length - 1 - index) * pitch)]));
 
-function uprightFrame(plan: Plan, { width, height: given, clients, inset = 0, measure }: Space): Frame | null {
+function uprightFrame(plan: ColumnPlan, { width, height: given, clients, inset = 0, measure }: Space): Frame | null {
   const { nodes, networks } = plan;
   const count = Math.max(1, nodes.length);
   const ruler = rulerOf(measure, SMALL_TYPE, 700);
@@ -139,7 +134,7 @@ function uprightFrame(plan: Plan, { width, height: given, clients, inset = 0, me
   if (w < COLUMN.least) return null;
 
   const isLow = given < 300;
-  const footer = (plan.zones.length > 0 ? ADDED.zone : 0) + (plan.registry ? ADDED.registry : 0) + inset;
+  const footer = (plan.zones.length > 0 ? ADDED.zone : 0) + (plan.hasRegistry ? ADDED.registry : 0) + inset;
   const isSplit = nodes.some(({ island }) => island >= 0);
   const footnote = isLow ? 0 : isSplit ? TARGET : footer > 0 ? 0 : LINE + 2;
   const foot = footer + (footnote > 0 ? CLIENT_DROP + 3 + footnote : 26);
@@ -166,7 +161,9 @@ function uprightFrame(plan: Plan, { width, height: given, clients, inset = 0, me
     boxes,
     title,
     openLeader: plan.isLeaderOpen ? { ...title, y: 1, w: Math.min(title.w, 660), h: ADDED.leader - 4 } : null,
-    registry: plan.registry && { x: left, y: height - inset - ADDED.registry, w: right - left, h: ADDED.registry - 4 },
+    registry: plan.hasRegistry
+      ? { x: left, y: height - inset - ADDED.registry, w: right - left, h: ADDED.registry - 4 }
+      : null,
     names: networks
       .map(({ id, label }, index) => {
         const text = clipped([label], left - 20, ruler, 'end');
@@ -186,7 +183,7 @@ function uprightFrame(plan: Plan, { width, height: given, clients, inset = 0, me
   };
 }
 
-function sidewaysFrame(plan: Plan, { width, height: given, clients, inset = 0, measure }: Space): Frame {
+function sidewaysFrame(plan: ColumnPlan, { width, height: given, clients, inset = 0, measure }: Space): Frame {
   const { nodes, networks } = plan;
   const count = Math.max(1, nodes.length);
   const names = namesAbove(plan, width, measure);
@@ -198,7 +195,7 @@ function sidewaysFrame(plan: Plan, { width, height: given, clients, inset = 0, m
   };
   const below = Math.max(title.h, ...names.map(({ y, h }) => y + h + 2));
   const top = below + (plan.isLeaderOpen ? ADDED.leader : 0) + 2;
-  const foot = inset + (plan.registry ? ADDED.registry : 0) + (clients === 'left' ? 18 : 6);
+  const foot = inset + (plan.hasRegistry ? ADDED.registry : 0) + (clients === 'left' ? 18 : 6);
   const gap = (given - top - foot) / count >= ROW.rowFrom + 8 ? 8 : 3;
   const gaps = bordersOf(plan).map(({ isWall, opensZone, isZoneEdge }, index) => {
     const zone = opensZone ? ADDED.zone + 2 : isZoneEdge ? 4 : 0;
@@ -223,7 +220,7 @@ function sidewaysFrame(plan: Plan, { width, height: given, clients, inset = 0, m
     boxes: startsOf(gaps, top, h).map((y) => ({ x: left, y, w: right - left, h })),
     title,
     openLeader: plan.isLeaderOpen ? { ...across, y: below, h: ADDED.leader - 4 } : null,
-    registry: plan.registry && { ...across, y: height - foot + 6, h: ADDED.registry - 4 },
+    registry: plan.hasRegistry ? { ...across, y: height - foot + 6, h: ADDED.registry - 4 } : null,
     names,
     arcTop: 3,
     tasksEnd: Math.min(last + pitch, ...lanes.values()) - 7,
@@ -235,7 +232,7 @@ function sidewaysFrame(plan: Plan, { width, height: given, clients, inset = 0, m
 }
 
 /** On its side, the networks are named in the order of their lanes: beside the title if they are short, and else below it. */
-function namesAbove({ networks }: Plan, width: number, measure: Measure): Frame['names'] {
+function namesAbove({ networks }: ColumnPlan, width: number, measure: Measure): Frame['names'] {
   const ruler = rulerOf(measure, SMALL_TYPE, 700);
   // Except on a phone, the Tools button has the corner.
   const [right, spacing] = [width - (width < 520 ? 12 : 46), 8];

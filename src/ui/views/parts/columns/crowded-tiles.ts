@@ -4,9 +4,9 @@ import { groupBy } from '../../../../lib/group-by.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { fitting, rulerOf } from '../../canvas/fit-words.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import { SMALL_TYPE, TARGET, TILE_SIZES } from '../../parts/sizes.ts';
-import type { Tile } from '../../parts/tile.ts';
-import { lineWidth, squareFace, squareWidth, type TileFace, tileFace } from '../../parts/tile-face.ts';
+import { SMALL_TYPE, TARGET, TILE_SIZES } from '../sizes.ts';
+import type { Tile } from '../tile.ts';
+import { lineWidth, squareFace, squareWidth, type TileFace, tileFace } from '../tile-face.ts';
 import type { PlacedTile, TileRoom } from './tiles.ts';
 
 /** The words before a run of squares. `tile` is the first of them. */

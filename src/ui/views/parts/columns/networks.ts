@@ -1,0 +1,50 @@
+/** Lists the overlay networks. Their number and their names decide how much room the columns have. */
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { shortNames } from '../../canvas/short-names.ts';
+
+export interface NetworkModel {
+  id: string;
+  name: string;
+  /** Without its stack's prefix. */
+  label: string;
+  isEncrypted?: true;
+  /** Selects its colour. */
+  position: number | 'ingress';
+}
+
+export function networksOf({ networks = [], network, machines }: Snapshot): NetworkModel[] {
+  const known = new Map<string, { name: string; ingress: boolean; isOverlay: boolean }>();
+  for (const { id, name, ingress, driver } of networks)
+    known.set(id, { name, ingress, isOverlay: driver === 'overlay' });
+  for (const { network: id, name, ingress } of network?.overlays ?? [])
+    known.set(id, { name, ingress, isOverlay: true });
+  const all = [...known].map(([id, facts]) => ({ id, ...facts }));
+  const stacks = new Map(networks.map(({ id, stack }) => [id, stack]));
+  const drawn = all.filter(({ ingress, isOverlay }) => ingress || isOverlay);
+  // Without a manager, only the containers' names tell a network's stack. A longer label would move the nodes.
+  const stackByName = (name: string): string | null => {
+    const [stack] = name.split('_');
+    const isInStack = machines.some(({ containers }) => containers.some((one) => one.name.startsWith(`${stack}_`)));
+    return isInStack ? stack! : null;
+  };
+  const labels = shortNames(
+    drawn.map(({ id, name }) => ({ id, name, stack: stacks.has(id) ? (stacks.get(id) ?? null) : stackByName(name) })),
+  );
+  const isEncrypted = (id: string): boolean =>
+    networks.some((one) => one.id === id && one.encrypted) ||
+    (network?.overlays ?? []).some((one) => one.network === id && one.encrypted);
+  const named = (id: string, name: string): Omit<NetworkModel, 'position'> => ({
+    id,
+    name,
+    label: labels.get(id) ?? name,
+    ...(isEncrypted(id) && { isEncrypted: true }),
+  });
+  return [
+    ...all
+      .filter(({ ingress }) => !ingress)
+      .flatMap(({ id, name, isOverlay }, position) => (isOverlay ? [{ ...named(id, name), position }] : [])),
+    ...all
+      .filter(({ ingress }) => ingress)
+      .map(({ id, name }) => ({ ...named(id, name), position: 'ingress' as const })),
+  ];
+}

@@ -1,0 +1,72 @@
+/** Describes the nodes as columns. A view that passes this plan to `frameOf` has its nodes where the Overview has them. */
+import { type AskedDrawings, DRAWINGS, type Drawing } from '../../../../course/format/page-parts.ts';
+import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
+import { nodeOfMachine } from '../../../state/rows.ts';
+import { type Island, islandsOf } from '../../canvas/islands.ts';
+import { linkNotes } from '../../canvas/link-notes.ts';
+import { type Belief, beliefOf, statusLine } from '../../canvas/node-line.ts';
+import { nodeOrder } from '../../canvas/node-order.ts';
+import { nodeStatus } from '../../canvas/node-status.ts';
+import { withoutSharedPrefix } from '../../canvas/short-names.ts';
+import { cutsOf } from '../../canvas/tools/cuts.ts';
+import { type Zone, zonesOf } from '../../canvas/zones.ts';
+import type { CardNode } from '../card-head.ts';
+import { type NetworkModel, networksOf } from './networks.ts';
+
+/** A larger cluster does not fit into columns. A view then shows a map or an excerpt. */
+export const MOST_NODES = 12;
+
+export interface ColumnNode extends CardNode {
+  belief: Belief | null;
+  /** The index of its side of a partition; -1 if there is none. */
+  island: number;
+}
+
+/** A frame depends on nothing else. */
+export interface ColumnPlan {
+  /** Island by island, zone by zone, and managers first. */
+  nodes: ColumnNode[];
+  /** Top to bottom; ingress is last, next to the ports. */
+  networks: NetworkModel[];
+  zones: Zone[];
+  islands: Island[];
+  /** The lane above the cards keeps room for the leader's components. */
+  isLeaderOpen: boolean;
+  hasRegistry: boolean;
+  /** The drawings that are asked for. */
+  drawings: Drawing[];
+}
+
+export function columnPlan(snapshot: Snapshot, machines: readonly MachineView[], asked: AskedDrawings): ColumnPlan {
+  const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
+  const shortNames = withoutSharedPrefix(machines.map(({ name }) => name));
+  const { odd } = cutsOf(snapshot);
+  const islands = islandsOf(snapshot);
+  const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
+  const nodes = machines.map((machine, index): ColumnNode => {
+    const { name, power } = machine;
+    const node = nodeOfMachine(snapshot, name);
+    const status = nodeStatus(machine, node, snapshot);
+    status.notes.push(...linkNotes(name, odd, snapshot.links));
+    const belief = beliefOf(machine, node, snapshot);
+    return {
+      ...status,
+      line: statusLine(status, belief !== null),
+      belief,
+      name,
+      shortName: shortNames[index]!,
+      isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
+      power,
+      island: islands.findIndex(({ hosts }) => hosts.includes(name)),
+    };
+  });
+  return {
+    nodes: nodes.sort(nodeOrder(snapshot, zones)),
+    networks: networksOf(snapshot),
+    zones,
+    islands,
+    isLeaderOpen: asked.leader !== undefined || asked.loop !== undefined,
+    hasRegistry: asked.registry !== undefined,
+    drawings: DRAWINGS.filter((name) => asked[name] !== undefined),
+  };
+}

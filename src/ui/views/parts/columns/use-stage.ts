@@ -1,0 +1,76 @@
+/** Divides the stage into the sidebar and the picture. Every view with columns divides it alike, so that its nodes stay in place. */
+import type { RefObject } from 'react';
+import { useHasLesson } from '../../../state/activity/activity.ts';
+import { useIsPhone } from '../../../state/breakpoints.ts';
+import { useDrawings } from '../../../state/drawings.ts';
+import { useGuide } from '../../../state/guide.ts';
+import { useHiddenParts } from '../../../state/hidden-parts.ts';
+import { type Size, useElementSize } from '../../canvas/element-size.ts';
+import { sidebarWidth } from './sidebar-width.ts';
+
+export interface StageSplit extends Size {
+  /** The sidebar's content stands under the picture. */
+  isStacked: boolean;
+  /** The width beside the picture, which includes `fileWidth`. */
+  sidebar: number;
+  fileWidth: number;
+  /** The height that the picture has on the screen. */
+  free: number;
+  /** The picture is laid out at this size, and then magnified by `zoom`. */
+  picture: Size;
+  zoom: number;
+  /** The height of the bar under a stacked picture, and of all that stays in sight there. */
+  barHeight: number;
+  kept: number;
+  hasServiceBar: boolean;
+  keepsService: boolean;
+}
+
+/** Below this width the sidebar moves under the picture. */
+const STACKED_BELOW = 720;
+/** In free play, nothing else keeps the services in sight, so a small cluster has its sidebar for longer. So it has in a low lesson. */
+const SMALL = { nodes: 5, stackedBelow: 700, lowStackedBelow: 590 } as const;
+/** A lower picture needs the room of the Clients bar. */
+const LOW_BELOW = 300;
+/** A picture that is larger in both directions is magnified, in steps of a quarter. */
+const USUAL = { width: 1200, height: 420 } as const;
+/** Kept free under a stacked picture, so that the Clients box is in sight if possible. */
+export const CLIENTS_HEIGHT = 50;
+/** A lesson also keeps the first service in sight under a stacked picture. */
+const SERVICE_HEIGHT = { phone: 58, desktop: 38 } as const;
+const FILE_WIDTH = 172;
+
+/** Returns a ref for the view's root, and its division for a picture of `nodeCount` nodes. */
+export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, StageSplit] {
+  // The border box includes the scrollbar, so a scrollbar that appears does not change the layout.
+  const [root, { width, height: rounded }] = useElementSize<HTMLDivElement>('border');
+  // Sizes are rounded; one pixel less keeps a fraction from causing a scrollbar.
+  const height = rounded - 1;
+  const isPhone = useIsPhone();
+  const hasLesson = useHasLesson();
+  const hidesScale = useHiddenParts(({ hidden }) => hidden.includes('scale'));
+  const showsFile = useDrawings(({ file }) => file !== undefined);
+  const isLow = height < LOW_BELOW;
+  const isStaged = useGuide((state) => state.stage !== null);
+  const isSmall = nodeCount <= SMALL.nodes;
+  const usualBelow = isSmall && !isPhone && !hasLesson && !isStaged ? SMALL.stackedBelow : STACKED_BELOW;
+  const isStacked =
+    width < (isLow && isSmall && hasLesson && !isPhone && !showsFile ? SMALL.lowStackedBelow : usualBelow);
+  // Nobody scrolls during a talk, so the services join the bar.
+  const hasServiceBar = isStaged && isStacked && !isPhone;
+  // In a low picture the bar would hide a quarter of it. A lesson's text points at the bar.
+  const barHeight = isStacked && (hasLesson || hasServiceBar || !isLow) ? CLIENTS_HEIGHT : 0;
+  const serviceHeight = hasLesson ? SERVICE_HEIGHT[isPhone ? 'phone' : 'desktop'] : 0;
+  const free = isStacked ? height - barHeight - serviceHeight : height;
+  // In a step that scales a service, a picture that grows must not push the buttons away.
+  const keepsService = isStacked && hasLesson && !hidesScale;
+  const kept = barHeight + (keepsService ? serviceHeight : 0);
+  const fileWidth = showsFile ? FILE_WIDTH : 0;
+  const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width).width;
+  const zoom = Math.max(1, Math.floor(4 * Math.min((width - sidebar) / USUAL.width, free / USUAL.height)) / 4);
+  const picture = { width: Math.floor((width - sidebar) / zoom), height: Math.floor(free / zoom) };
+  return [
+    root,
+    { width, height, isStacked, sidebar, fileWidth, free, picture, zoom, barHeight, kept, hasServiceBar, keepsService },
+  ];
+}
