@@ -17,8 +17,8 @@ test('the picture follows a lost node, and Next goes through the decision', asyn
   await expect(heading).toContainText('Why vote.2 went to');
   await page.keyboard.press('Escape');
   await stage.getByRole('button', { name: 'Kill node3' }).click();
-  await expect(heading).toHaveText('Nothing to reschedule until node3 is Down');
-  await expect(node3).toContainText(/Powered off.*db\.1/);
+  await expect(heading).toHaveText('How a task gets its node');
+  await expect(node3).toContainText(/Powered off.*db\.1.*Leader sees: Ready/);
 
   await swarm.nextUntilDrawn(stage.getByText('Which node gets db.1?'));
   await expect(step).toContainText('Eligible nodes: 4 of 5');
@@ -33,9 +33,58 @@ test('the picture follows a lost node, and Next goes through the decision', asyn
   await stage.getByRole('button', { name: /^db \d/ }).click();
   await page.getByRole('menuitemradio', { name: 'vote' }).click();
   await expect(heading).toContainText('Earlier: Why vote.2');
-  await expect(node3).toContainText(/Now:.*Powered off/);
+  await expect(node3).toContainText(/Powered off.*Had \d/);
   await stage.getByRole('button', { name: 'Follow the caption' }).click();
   await expect(heading).toHaveText('Which node gets db.1?');
+});
+
+for (const start of ['voting-app', '3%2B9'])
+  test(`no node moves between the Overview and the Scheduler view in ${start}`, async ({ swarm }) => {
+    const { page, stage } = swarm;
+    await swarm.open(`./?start=${start}&paused`);
+    const boxesIn = async (view: 'Overview' | 'Scheduler') => {
+      await swarm.view(view).click();
+      await expect(stage.getByRole('region', { name: 'Scheduling decision' })).toHaveCount(
+        Number(view === 'Scheduler'),
+      );
+      await swarm.painted();
+      return stage
+        .getByRole('group', { name: /^node\d+$/ })
+        .evaluateAll((all) => all.map((one) => [one.ariaLabel, one.getBoundingClientRect().toJSON()]));
+    };
+    for (const isSplit of [false, true]) {
+      if (isSplit) await page.evaluate(() => window.swarmscope.fault('partition', 'node2', ['node4']));
+      for (const size of [{ width: 1366, height: 650 }, { width: 1920, height: 950 }, phoneSize]) {
+        await page.setViewportSize(size);
+        await boxesIn('Scheduler');
+        const before = await boxesIn('Overview');
+        expect(before.length).toBeGreaterThan(4);
+        expect(await boxesIn('Scheduler'), `${size.width} px`).toEqual(before);
+      }
+    }
+  });
+
+test('a task that is replaced twice names the node that it left last @long', async ({ swarm }) => {
+  await swarm.open('./?view=scheduler&start=3%2B2&paused');
+  await swarm.run('node1', 'docker service create -d --name api --constraint node.role==worker nginx');
+  await swarm.advance(9);
+  let host = '';
+  for (let round = 0; round < 2; round++) {
+    if (host) await swarm.run('node1', `docker node update --availability active ${host}`);
+    host = (await swarm.desiredTasks('api'))[0]!.machine!;
+    await swarm.run('node1', `docker node update --availability drain ${host}`);
+    await swarm.advance(20);
+  }
+  await expect(swarm.stage).toContainText(new RegExp(`replaces the \\w+ on ${host}`));
+});
+
+test('the arrows reach every decision of a joint story @long', async ({ swarm }) => {
+  await swarm.open('./?view=scheduler&paused');
+  for (const command of ['scale -d web=8', 'create -d --name api nginx']) {
+    await swarm.run('node1', `docker service ${command}`);
+    await swarm.advance(0.5);
+  }
+  await expect(swarm.stage).toContainText(/Decision \d of 3/);
 });
 
 test('an update goes through the slots two at a time, and failed tasks are replaced @long', async ({ swarm }) => {
@@ -126,7 +175,7 @@ test('a task without a suitable node is explained, and the filter narrows servic
   const decision = page.getByRole('region', { name: 'Scheduling decision' });
   await expect(decision).toContainText('Why gpu.1 has no node');
   await expect(decision).toContainText('Eligible nodes: 0 of 5');
-  await expect(decision.getByRole('group')).toHaveText([/^node2.*requires node.labels.gpu==yes/]);
+  await expect(decision.getByRole('group', { name: /^node/ })).toHaveText([/^node2.*requires node.labels.gpu==yes/]);
   await swarm.stage.getByRole('button', { name: 'Details' }).click();
   await expect(decision.locator('tbody tr')).toHaveText([/^node2Constraints: The task requires node.labels.gpu==yes/]);
   await decision.getByRole('button', { name: 'gpu 0/1' }).click();

@@ -12,8 +12,8 @@ import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { withStoryTasks } from '../../../ui/views/network/story-model.ts';
 import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
 import { type SlotState, slotsOf } from '../../../ui/views/overview/sidebar/slots.ts';
-import { presentColumns } from '../../../ui/views/scheduler/columns.ts';
-import { countedTasks } from '../../../ui/views/scheduler/counted-tasks.ts';
+
+import { sceneOf } from '../../../ui/views/scheduler/scene.ts';
 import { after as play } from '../../fixtures/ui/after-moves.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
@@ -40,12 +40,12 @@ test.each<[TaskLook, string, string, SlotState, string, number]>([
   const ref: ObjectRef = `task:${task.id}`;
   const isIt = (tile: { ref: ObjectRef }): boolean => tile.ref === ref;
   const network = withStoryTasks(snapshot, routeModel(snapshot, snapshot.machines, null, { service }));
-  const [column] = presentColumns(snapshot, ['node4'], countedTasks(snapshot.tasks, [], null));
+  const undecided = { subject: null, placement: null, decisions: [], isChosen: false, isPast: false };
   expect({
     overview: named(modelOf(snapshot).nodes, 'node4').tiles.find(isIt)?.look,
     map: named(new MapModeller().describe(snapshot).nodes, 'node4').tiles.find(isIt)?.look,
     network: named(network.nodes, 'node4').tasks.find(isIt)?.condition?.look,
-    scheduler: column!.blocks.find((block) => block.task === task)?.condition?.look,
+    scheduler: named(sceneOf(snapshot, snapshot, undecided, {}).nodes, 'node4').tiles.find(isIt)?.look,
     inspector: summaryFor(snapshot, ref).look,
   }).toEqual({ overview: look, map: look, network: look, scheduler: look, inspector: look });
   expect(slotsOf(snapshot, service).get(task.slot)).toBe(slot);

@@ -1,12 +1,12 @@
 /** Steps through the scheduler's decisions without moving the playhead. */
 import { t } from '@lingui/core/macro';
-import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { ChevronLeft, ChevronRight, LocateFixed } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import type { Following } from './use-subject.ts';
 
-export function DecisionArrows({ following }: { following: Following }): JSX.Element {
+export function DecisionArrows({ following, isRoomy }: { following: Following; isRoomy: boolean }): JSX.Element {
   const { decisions, subject, isChosen, choose } = following;
   const total = decisions.length;
   const number = subject ? decisions.indexOf(subject.decision) + 1 : 0;
@@ -15,23 +15,33 @@ export function DecisionArrows({ following }: { following: Following }): JSX.Ele
   return (
     <>
       {isChosen && (
-        <Button size="small" variant="inviting" onClick={() => choose(null)}>{t`Follow the caption`}</Button>
+        <Button
+          size="small"
+          variant="inviting"
+          icon={LocateFixed}
+          aria-label={t`Follow the caption`}
+          onClick={() => choose(null)}
+        >
+          {isRoomy ? t`Follow the caption` : undefined}
+        </Button>
       )}
       {subject ? (
-        <span className="flex items-center gap-1.5 text-small text-t2">
+        <span className="flex items-center text-small whitespace-nowrap text-t2">
           {total > 1 && (
             <Button
               size="small"
+              variant="quiet"
               icon={ChevronLeft}
               aria-label={t`Previous decision`}
               disabled={number === 1}
               onClick={() => go(number - 1)}
             />
           )}
-          {t`Decision ${number} of ${total}, at ${time}`}
+          {isRoomy ? t`Decision ${number} of ${total}, at ${time}` : t`${number} of ${total}`}
           {total > 1 && (
             <Button
               size="small"
+              variant="quiet"
               icon={ChevronRight}
               aria-label={t`Next decision`}
               disabled={number === total}

@@ -36,7 +36,7 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
             </button>
             <div className="relative flex-1">
               {row.isOwn && !row.grace && (
-                <span className="absolute top-1/2 -translate-y-1/2 bg-stage px-1 text-caption text-t2">
+                <span className="absolute top-1/2 -translate-y-1/2 bg-stage px-1 text-small text-t2">
                   {t`Reports to its own manager`}
                 </span>
               )}
@@ -83,7 +83,7 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
       </TimeChart>
       <ul
         aria-label={t`Legend`}
-        className="flex flex-none flex-wrap gap-x-3 px-4 py-1 in-data-compact:py-px text-caption text-t2"
+        className="flex flex-none flex-wrap gap-x-3 px-4 py-1 in-data-compact:py-px text-small text-t2"
       >
         <li className={item}>
           <Heart size={12} fill="currentColor" aria-hidden="true" />

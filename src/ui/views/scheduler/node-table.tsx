@@ -41,8 +41,8 @@ export function NodeTable({ placement, nodes, look, isCompact }: Props): JSX.Ele
   );
   return (
     <div>
-      <table className="w-full border-separate border-spacing-0 text-left text-small in-data-compact:text-caption">
-        <thead className="text-caption text-t2">
+      <table className="w-full border-separate border-spacing-0 text-left text-small">
+        <thead className="text-small text-t2">
           <tr className="h-6 *:px-2 *:font-normal in-data-compact:h-4 in-data-compact:*:px-1">
             <th scope="col">{t`Node`}</th>
             <th scope="col">{t`Filter`}</th>
@@ -104,7 +104,7 @@ export function NodeTable({ placement, nodes, look, isCompact }: Props): JSX.Ele
           )}
         </tbody>
       </table>
-      <p className="border-t border-line px-2 pt-1 text-caption text-t2 in-data-compact:border-0 in-data-compact:px-0 in-data-compact:pt-0.5 in-data-compact:leading-3.5">
+      <p className="border-t border-line px-2 pt-1 text-small text-t2 in-data-compact:border-0 in-data-compact:px-0 in-data-compact:pt-0.5 in-data-compact:leading-3.5">
         {unlisted > 0 &&
           `${plural(unlisted, { one: '# more node is eligible.', other: '# more nodes are eligible.' })} `}
         {filled > 0 && `${filledText(filled)} `}

@@ -1,4 +1,5 @@
 /** Reads a scheduling decision as its four stages: pending, filter, rank and assign. */
+
 import { plural, t } from '@lingui/core/macro';
 import {
   type DecidingRule,
@@ -13,6 +14,7 @@ import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { taskName, taskWithId } from '../../state/rows.ts';
+import { briefRejection } from '../canvas/brief-rejection.ts';
 
 export interface RankedNode {
   node: string;
@@ -26,14 +28,22 @@ export interface RejectedNode {
   /** The first filter that the node failed, and why. */
   filter: string;
   reason: string;
+  briefReasons: readonly string[];
   /** The later filters that it would also have failed. */
   otherFilters: readonly string[];
+}
+
+interface FilterResult {
+  filter: string;
+  /** A node counts only for the first filter that it failed. */
+  rejected: number;
 }
 
 export interface Placement {
   event: Decision;
   task: string;
   service: string;
+  serviceId: string | null;
   /** The task was created for one node, as a global service's are. */
   isPreassigned: boolean;
   /** The labels of its spread preferences. */
@@ -42,6 +52,8 @@ export interface Placement {
   requirements: readonly string[];
   /** The filters that apply to the task, in the scheduler's order. */
   filters: readonly string[];
+  /** Those of them that ruled out nodes. */
+  funnel: readonly FilterResult[];
   eligible: number;
   /** The nodes that earlier tasks of the same batch had filled. */
   filled: number;
@@ -70,6 +82,8 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
   return {
     event,
     service,
+    serviceId: objectId(event.objects, 'service'),
+    funnel: funnelOf(event),
     isPreassigned: event.kind === 'scheduler.unfit' ? isOwnNodeUnfit(event.data) : event.data.preassigned === true,
     spread: requirements.flatMap((one) => (one.code === 'spread' ? one.descriptor : [])),
     eligible,
@@ -82,6 +96,7 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
       node,
       filter: filterName(filter),
       reason: sentences(isRanked(node) && t`This is a former entry of the host.`, code ? rejectionText(code) : text),
+      briefReasons: briefRejection(filter, code),
       otherFilters: also.map(([other]) => filterName(other)),
     })),
     ranked: ranking.map(([node, failures, serviceTasks, allTasks]) => ({ node, failures, serviceTasks, allTasks })),
@@ -91,6 +106,27 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
   };
 }
 
+/** Returns the filters that ruled out nodes, in the order in which the scheduler applied them. */
+export function funnelOf({ kind, data }: Decision): FilterResult[] {
+  const { gates = [], refused = [] } = data;
+  return gates.flatMap((gate) => {
+    const counted = kind === 'scheduler.decision' ? data.filters?.[gate] : undefined;
+    const rejected = counted ?? refused.filter(([, filter]) => filter === gate).length;
+    return rejected > 0 ? { filter: filterName(gate), rejected } : [];
+  });
+}
+
+/**
+ * Returns the host of the task that the decision's task was created to replace. A row's `successor` cannot tell, because every earlier
+ * task of a slot has the newest one as its successor.
+ */
+export function replacedHost(decision: Decision, events: readonly TraceEvent[], snapshot: Snapshot): string | null {
+  const id = objectId(decision.objects, 'task');
+  const created = events.findLast((one) => one.kind === 'task.created' && objectId(one.objects, 'task') === id);
+  const reason = created?.kind === 'task.created' ? created.data.reasonCode : undefined;
+  return reason?.code === 'replaces' ? (taskWithId(snapshot, reason.task)?.machine ?? null) : null;
+}
+
 /** A task for which the scheduler found no node may since have found one, or have been removed. */
 export function headingText({ isPreassigned, task, chosen }: Placement, isPending: boolean): string {
   if (chosen !== null) return t`Why ${task} went to ${chosen}`;
@@ -98,10 +134,11 @@ export function headingText({ isPreassigned, task, chosen }: Placement, isPendin
   return isPreassigned ? t`Why ${task} is Pending` : t`Why ${task} has no node`;
 }
 
-export function pendingText({ task, requirements, isPreassigned }: Placement): string {
+export function pendingText({ task, requirements, isPreassigned }: Placement, node: string | null): string {
   const list = requirements.join(', ');
-  if (list) return t`${task} requires: ${list}`;
-  return isPreassigned ? t`${task} needs a task on every eligible node.` : t`${task} needs a node.`;
+  const replaces = node !== null && t`${task} replaces the task on ${node}.`;
+  if (list) return sentences(replaces, t`${task} requires: ${list}`);
+  return replaces || (isPreassigned ? t`${task} needs a task on every eligible node.` : t`${task} needs a node.`);
 }
 
 export const filterText = ({ eligible, total }: Placement): string =>
@@ -113,9 +150,10 @@ export const filledText = (filled: number): string =>
     other: 'Earlier tasks of this batch had filled # other nodes.',
   });
 
-export function rankText({ decidedBy, chosen, service, spread, isPreassigned }: Placement): string {
+export function rankText({ decidedBy, chosen, service, spread, ranked, isPreassigned }: Placement): string {
   if (isPreassigned) return t`A global task is created for one node, so there is nothing to rank.`;
   if (chosen === null) return t`No node is left to rank.`;
+  if (ranked.length === 0) return t`The ranking is recorded only for the first tasks of a large batch.`;
   const labels = spread.join(', ');
   switch (decidedBy) {
     case 'only':

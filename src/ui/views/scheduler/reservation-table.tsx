@@ -48,8 +48,8 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
   if (count > 0) rows.sort((a, b) => fullest(b.reservations) - fullest(a.reservations));
   return (
     <div className="min-h-0 overflow-y-auto px-2 pb-2">
-      <table className="w-full border-separate border-spacing-0 text-left text-small in-data-compact:text-caption">
-        <thead className="text-caption text-t2">
+      <table className="w-full border-separate border-spacing-0 text-left text-small">
+        <thead className="text-small text-t2">
           <tr className="h-6 *:px-2 *:font-normal in-data-compact:*:px-1">
             <th scope="col">{t`Node`}</th>
             <th scope="col" className={hasCpus ? 'w-2/5' : undefined}>
@@ -86,7 +86,7 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
           )}
         </tbody>
       </table>
-      <p className="border-t border-line px-2 pt-1 text-caption text-t2">
+      <p className="border-t border-line px-2 pt-1 text-small text-t2">
         {count > 0 && `${t`Nodes with less reserved are not listed: ${count}.`} `}
         {t`The scheduler counts reservations, not what the tasks really use.`}
       </p>
@@ -121,7 +121,7 @@ function Share({ task, of }: { task: TaskView; of: Reservation }): JSX.Element |
     <div
       {...objectProps(`task:${task.id}`)}
       data-hint={`${taskName(task)}: ${amountText(of.resource, amount)}`}
-      className={`@container h-6 text-center text-caption/5.5 font-semibold in-data-compact:h-3.5 in-data-compact:leading-3 ${TASK_SURFACE}`}
+      className={`@container h-6 text-center text-small/5.5 font-semibold in-data-compact:h-3.5 in-data-compact:leading-3 ${TASK_SURFACE}`}
       style={{ width: `${100 * Math.min(1, amount / of.capacity)}%`, ...paint }}
     >
       <p className="truncate @max-[56px]:hidden">{taskName(task)}</p>

@@ -1,148 +1,147 @@
-/** The Scheduler view: a picture of the story's current decision, or under Details its figures beside the history of the tasks. */
+/** The Scheduler view: a decision on the Overview's columns, or under Details its figures beside the history of the tasks. */
 import './scheduler.css';
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useState } from 'react';
-import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { useAskedPanels } from '../../state/asked-panels.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { useIsPhone } from '../../state/breakpoints.ts';
 import { useDrawings } from '../../state/drawings.ts';
-import { useFiltered } from '../../state/filter.ts';
+import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
-import { CommandButton } from '../canvas/controls/command-button.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
 import { useFailingServices } from '../canvas/failing-services.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
+import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
+import { useStage } from '../parts/columns/use-stage.ts';
 import { DecisionArrows } from './decision-arrows.tsx';
 import { DecisionTable } from './decision-table.tsx';
+import { Explanation, GeneralRule, Heading } from './explanation.tsx';
 import { History } from './history.tsx';
 import { Picture } from './picture.tsx';
 import { ServicePicker } from './service-picker.tsx';
-import { StageList } from './stage-list.tsx';
-import { useScene } from './use-scene.ts';
+import { usePacedSnapshot } from './use-paced-snapshot.ts';
 import { useSubject } from './use-subject.ts';
 
-/** In a narrower region, the two parts of the view stand one below the other. */
+/** In a narrower stage, the two parts of the details stand one below the other. */
 const TWO_COLUMNS = 880;
+/** In a narrower stage, the controls have shorter labels. */
+const ROOMY_FROM = 1150;
+/** The controls keep this distance from the right edge, and a greater one while the Tools button shows a broken invariant there. */
+const CORNER = { usual: 14, besideTools: 44 } as const;
 
-export default function SchedulerView(): JSX.Element {
-  const [root, size] = useElementSize<HTMLDivElement>();
-  const snapshot = useCluster((state) => state.snapshot);
-  const isWide = size.width >= TWO_COLUMNS;
-  const isCompact = isWide && isCompactView(size);
-  return (
-    <div
-      ref={root}
-      data-view="scheduler"
-      data-compact={isCompact || undefined}
-      data-narrow={!isWide || undefined}
-      className="flex h-full flex-col overflow-y-auto bg-stage"
-    >
-      {snapshot &&
-        (snapshot.services.length > 0 ? (
-          <Scheduling snapshot={snapshot} isWide={isWide} isCompact={isCompact} />
-        ) : (
-          <NoServices snapshot={snapshot} />
-        ))}
-      <ScrollCue />
-    </div>
-  );
+export default function SchedulerView(): JSX.Element | null {
+  const snapshot = usePacedSnapshot();
+  return snapshot && <Scheduling snapshot={snapshot} />;
 }
 
-function Scheduling({
-  snapshot,
-  isWide,
-  isCompact,
-}: {
-  snapshot: Snapshot;
-  isWide: boolean;
-  isCompact: boolean;
-}): JSX.Element {
-  const services = useFiltered((shown) => shown?.services) ?? [];
-  const machines = useFiltered((shown) => shown?.machines);
-  const nodes = useMemo(() => new Set(machines?.map(({ name }) => name)), [machines]);
+function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
+  const filter = useFilter(({ text }) => text);
+  const shown = filterSnapshot(snapshot, filter);
+  const { services, machines } = shown;
+  const nodes = useMemo(() => new Set(machines.map(({ name }) => name)), [machines]);
+  const [root, stage] = useStage(machines.length);
+  const [controls, controlsSize] = useElementSize<HTMLDivElement>();
+  const isPhone = useIsPhone();
   const following = useSubject(snapshot);
-  const { subject, isPast, choose } = following;
-  const scene = useScene(snapshot, following, nodes);
-  const { placement } = scene;
+  const { placement, choose } = following;
   const [failing] = useFailingServices();
   const [hasDetails, setHasDetails, isHistoryAlone] = useDetails();
   const withId = (wanted?: string | null) => services.find(({ id }) => id === wanted);
   const service = hasDetails
-    ? (withId(following.serviceId) ?? withId(scene.serviceId) ?? withId(failing) ?? services[0])
-    : withId(placement && scene.serviceId);
-  const lines = scene.lines.map((line) => (
-    <p key={line} className="px-2 py-1 wrap-anywhere">
-      {line}
-    </p>
-  ));
+    ? (withId(following.serviceId) ?? withId(placement?.serviceId) ?? withId(failing) ?? services[0])
+    : withId(placement?.serviceId);
+  const isWide = stage.width >= TWO_COLUMNS;
+  const isCompact = isWide && isCompactView(stage);
+  const right = snapshot.checks?.some(({ state }) => state === 'broken') ? CORNER.besideTools : CORNER.usual;
+  const corner = isPhone ? 0 : controlsSize.width + right;
+  const explanation = (
+    <Explanation snapshot={snapshot} following={following} isBrief={!stage.isStacked && stage.height < 280} />
+  );
   return (
     <section
+      ref={root}
       aria-label={t`Scheduling decision`}
-      className={`flex flex-col ${!isWide ? 'flex-none' : hasDetails ? 'min-h-0 flex-1' : 'flex-1'}`}
+      data-view="scheduler"
+      data-compact={isCompact || undefined}
+      className="relative flex h-full flex-col bg-stage"
     >
-      <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 border-t border-line px-5 py-1 in-data-compact:py-0.5 phone:px-3">
-        {isHistoryAlone ? null : (
-          <h2 className="text-large font-semibold wrap-anywhere in-data-compact:text-body">{scene.heading}</h2>
+      <div
+        ref={controls}
+        className="absolute top-0 z-10 flex items-center gap-x-1 rounded-control bg-stage phone:static phone:order-1 phone:flex-wrap phone:justify-end phone:gap-0 phone:px-1"
+        style={{ right }}
+      >
+        {snapshot.services.length > 0 && (
+          <ServicePicker services={services} shown={service} onChoose={(id) => choose(`service:${id}`)} />
         )}
-        <p className="mr-auto text-small text-t2 first-letter:uppercase">
-          {hasDetails && service?.updateStatus?.message}
-        </p>
-        {!isHistoryAlone && <DecisionArrows following={following} />}
-        <ServicePicker services={services} shown={service} onChoose={(id) => choose(`service:${id}`)} />
-        <Button size="small" aria-pressed={hasDetails} onClick={() => setHasDetails(!hasDetails)}>{t`Details`}</Button>
-        <FilterControl />
+        {!isHistoryAlone && <DecisionArrows following={following} isRoomy={stage.width >= ROOMY_FROM} />}
+        <Button
+          variant="quiet"
+          size="small"
+          aria-pressed={hasDetails}
+          onClick={() => setHasDetails(!hasDetails)}
+        >{t`Details`}</Button>
+        <FilterControl hasLabel={false} />
       </div>
       {hasDetails ? (
-        <div className={isWide ? 'flex min-h-0 flex-1' : undefined}>
-          {!isHistoryAlone && (
-            <div
-              // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table.
-              tabIndex={0}
-              className={`@container relative px-3 ${isWide ? 'w-1/2 flex-none overflow-y-auto' : 'pb-2'}`}
-            >
-              {placement ? (
-                <DecisionTable
-                  placement={placement}
-                  hueIndex={scene.waiting[0]?.hueIndex ?? 0}
-                  nodes={nodes}
-                  isCompact={isCompact}
-                />
-              ) : (
-                lines
-              )}
-              <p className="px-2 pt-1 text-caption text-t2 in-data-compact:hidden">{t`This view shows what the managers believe. A task listed as Running may already have stopped.`}</p>
-            </div>
-          )}
-          {service ? (
-            <History
-              service={service}
-              nodes={nodes}
-              isFiltered={nodes.size < snapshot.machines.length}
-              isWide={isWide}
-              isCompact={isCompact && !isHistoryAlone}
-            />
-          ) : (
-            <p className="m-auto p-4 font-semibold">{t`No service matches the filter.`}</p>
-          )}
-        </div>
-      ) : (
-        <div className={`flex flex-1 gap-2 px-3 pb-2 in-data-compact:pb-1 ${isWide ? '' : 'flex-col-reverse'}`}>
-          <div className={isWide ? 'w-[21%] min-w-60 flex-none' : undefined}>
-            {placement && subject ? (
-              <StageList
-                placement={placement}
-                stage={subject.stage}
-                isPending={scene.isPending}
-                onChoose={(stage) => choose(`event:${placement.event.id}`, stage)}
+        <>
+          <div
+            className="flex min-h-6 flex-none flex-wrap items-center gap-x-3 pl-5 wrap-anywhere"
+            style={{ paddingRight: corner }}
+          >
+            {!isHistoryAlone && <Heading following={following} />}
+            <p className="text-small text-t2 first-letter:uppercase">{service?.updateStatus?.message}</p>
+          </div>
+          <div className={`min-h-0 flex-1 ${isWide ? 'flex' : 'overflow-y-auto'}`}>
+            {!isHistoryAlone && (
+              <div
+                // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table.
+                tabIndex={0}
+                className={`@container relative px-5 text-small ${isWide ? 'w-1/2 flex-none overflow-y-auto' : 'pb-2'}`}
+              >
+                {placement ? (
+                  <DecisionTable placement={placement} nodes={nodes} isCompact={isCompact} />
+                ) : (
+                  <GeneralRule snapshot={snapshot} following={following} />
+                )}
+                <p className="pt-1 text-t2 in-data-compact:hidden">{t`This view shows what the managers believe. A task listed as Running may already have stopped.`}</p>
+              </div>
+            )}
+            {service ? (
+              <History
+                service={service}
+                nodes={nodes}
+                isFiltered={nodes.size < snapshot.machines.length}
+                isWide={isWide}
+                isCompact={isCompact && !isHistoryAlone}
               />
             ) : (
-              lines
+              <p className="m-auto p-4 font-semibold">
+                {filter ? t`No service matches the filter.` : t`There are no services yet.`}
+              </p>
             )}
+            {!isWide && <ScrollCue />}
           </div>
-          <Picture {...scene} snapshot={snapshot} stage={subject?.stage ?? null} isPast={isPast} />
+        </>
+      ) : (
+        <div className="flex min-h-0 flex-1">
+          {!stage.isStacked && (
+            <div
+              className="flex-none overflow-y-auto pt-0.5 pr-0.5 pb-1 [scrollbar-width:none]"
+              style={{ width: stage.sidebar, paddingLeft: sidebarWidth(stage.width).margin }}
+            >
+              {explanation}
+              <ScrollCue />
+            </div>
+          )}
+          <div className="relative min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
+            {stage.width > 0 && (
+              <Picture snapshot={snapshot} shown={shown} following={following} stage={stage} corner={corner} />
+            )}
+            {stage.isStacked && <div className="p-2 pt-0.5">{explanation}</div>}
+            <ScrollCue />
+          </div>
         </div>
       )}
     </section>
@@ -158,23 +157,4 @@ function useDetails(): [isOpen: boolean, setIsOpen: (isOpen: boolean) => void, i
   // biome-ignore lint/correctness/useExhaustiveDependencies: each step has its own list of panels.
   useEffect(() => setIsOpen(isAsked), [isAsked, panels]);
   return [isOpen, setIsOpen, isOpen && slot !== undefined && ranking === undefined];
-}
-
-function NoServices({ snapshot }: { snapshot: Snapshot }): JSX.Element {
-  const [heading, text, command] = hasNoRunningManager(snapshot)
-    ? [t`No manager is running.`, t`The scheduler runs on the leader, so no task is placed or replaced.`]
-    : snapshot.nodes.length === 0
-      ? [t`There is no swarm yet.`, t`The scheduler runs on a swarm's leader, and chooses a node for each task.`]
-      : [
-          t`There are no services yet.`,
-          t`Create one to see how the scheduler assigns its tasks to nodes.`,
-          'docker service create --name web --replicas 4 nginx',
-        ];
-  return (
-    <div className="grid flex-1 place-content-center justify-items-center gap-3 p-5 text-center">
-      <p className="text-large font-semibold">{heading}</p>
-      <p className="text-t2">{text}</p>
-      {command && <CommandButton command={command} />}
-    </div>
-  );
 }

@@ -25,6 +25,7 @@ export function ServicePicker({ services, shown, onChoose }: Props): JSX.Element
     <span data-ref={shown && `service:${shown.id}`} className="flex max-w-full">
       <Menu
         data-fact={shown ? true : undefined}
+        variant="quiet"
         size="small"
         className="max-w-full"
         sections={[{ title: t`Services`, selection: 'single', items }]}
@@ -41,7 +42,7 @@ function ServiceLabel({ service }: { service: ServiceView }): JSX.Element {
   return (
     <>
       <ServiceIcon hueIndex={service.hueIndex} image={service.image} />
-      <b className="phone:whitespace-normal phone:wrap-anywhere">{shorten(service.name)}</b> {figure}
+      <b className="text-t1 phone:whitespace-normal phone:wrap-anywhere">{shorten(service.name)}</b> {figure}
     </>
   );
 }

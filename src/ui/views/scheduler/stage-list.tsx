@@ -1,33 +1,70 @@
-/** The four stages of a decision in words. A click shows the picture at that stage. */
+/** Lists the four stages of a decision, with each filter that ruled out a node. A click shows the picture at that point. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { assignText, filterText, type Placement, pendingText, rankText } from './placement.ts';
-import { STAGES, type Stage } from './subject.ts';
+import { STAGES, type Stage, type Subject } from './subject.ts';
+import type { Following } from './use-subject.ts';
+
+const ROW =
+  'flex min-h-6 w-full gap-1.5 rounded-control py-1 pr-1 text-left hover:bg-raise aria-[current]:bg-accent-soft phone:min-h-11 phone:items-center';
 
 interface Props {
+  following: Following;
   placement: Placement;
-  stage: Stage;
-  isPending: boolean;
-  onChoose(stage: Stage): void;
+  subject: Subject;
+  /** Only the current stage has its sentence. */
+  isBrief: boolean;
 }
 
-export function StageList({ placement, stage, isPending, onChoose }: Props): JSX.Element {
+export function StageList({
+  following: { isPending, replacedOn, choose },
+  placement,
+  subject,
+  isBrief,
+}: Props): JSX.Element {
+  const { funnel, event, isPreassigned } = placement;
+  const { stage, filtersApplied = funnel.length } = subject;
+  const isFiltering = stage === 'filter' && filtersApplied < funnel.length;
   const words: Record<Stage, [title: string, text: string]> = {
-    pending: [t`Pending`, pendingText(placement)],
-    filter: [t`Filter`, placement.isPreassigned ? t`Only this task's own node is checked.` : filterText(placement)],
+    pending: [t`Pending`, pendingText(placement, replacedOn)],
+    filter: [
+      t`Filter`,
+      isPreassigned ? t`Only this task's own node is checked.` : isFiltering ? '' : filterText(placement),
+    ],
     rank: [t`Rank`, rankText(placement)],
     assign: [t`Assign`, assignText(placement, isPending)],
   };
+  const isTold = (one: Stage): boolean => (isBrief ? one === stage : STAGES.indexOf(one) <= STAGES.indexOf(stage));
   return (
-    <ol className="sched-stages">
+    <ol className="-mx-1">
       {STAGES.map((one, index) => (
-        <li key={one} data-ahead={index > STAGES.indexOf(stage) || undefined}>
-          <button type="button" aria-current={one === stage ? 'step' : undefined} onClick={() => onChoose(one)}>
-            <span className="sched-number">{index + 1}</span>{' '}
+        <li key={one}>
+          <button
+            type="button"
+            aria-current={one === stage && !isFiltering ? 'step' : undefined}
+            className={`${ROW} pl-1`}
+            onClick={() => choose(`event:${event.id}`, one)}
+          >
+            <b className="text-accent">{index + 1}</b>{' '}
             <span>
-              <b>{words[one][0]}</b> <span className="sched-sentence">{words[one][1]}</span>
+              <b>{words[one][0]}</b>{' '}
+              <span className={isBrief ? 'text-t2' : 'block text-t2'}>{isTold(one) && words[one][1]}</span>
             </span>
           </button>
+          {one === 'filter' &&
+            isTold(one) &&
+            funnel.map(({ filter, rejected }, at) => (
+              <button
+                key={filter}
+                type="button"
+                aria-current={isFiltering && at + 1 === filtersApplied ? 'step' : undefined}
+                className={`${ROW} justify-between pl-4.5`}
+                onClick={() => choose(`event:${event.id}`, 'filter', at + 1)}
+              >
+                {filter}{' '}
+                {at < filtersApplied && <span className="flex-none text-danger">{t`rules out ${rejected}`}</span>}
+              </button>
+            ))}
         </li>
       ))}
     </ol>

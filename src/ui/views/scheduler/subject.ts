@@ -2,17 +2,20 @@
  * Chooses the decision that the view explains at the playhead. A decision is shown unasked only while it still describes the
  * cluster. Otherwise the view shows the present.
  */
+
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import { type Decision, nodeCounts } from '../../../diagnosis/facts/decision-figures.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { TURN_STAGES } from '../../../protocol/highlight.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { firstTriggerOf } from '../../../protocol/story.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { machineNamed, nodeOfMachine, taskName, taskWithId } from '../../state/rows.ts';
 import { dispatcherOf } from '../canvas/dispatcher-of.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
 import { isWantedDown } from '../canvas/task-states.ts';
+import { funnelOf } from './placement.ts';
 
 export const STAGES = ['pending', ...TURN_STAGES] as const;
 export type Stage = (typeof STAGES)[number];
@@ -20,7 +23,12 @@ export type Stage = (typeof STAGES)[number];
 export interface Subject {
   decision: Decision;
   stage: Stage;
+  /** During the filter stage, this many of the filters that rule out nodes have been applied. Without it, all have. */
+  filtersApplied?: number | undefined;
 }
+
+export const isDecision = (event: TraceEvent): event is Decision =>
+  event.kind === 'scheduler.decision' || event.kind === 'scheduler.unfit';
 
 /** A large batch traces only its first decisions in detail. */
 export const isDrawable = (event: TraceEvent): event is Decision =>
@@ -39,8 +47,20 @@ export function turnAt({ highlights, now }: Snapshot, decisions: readonly Decisi
   const turn = highlights?.find(({ topic }) => topic === 'decision');
   const decision = turn && decisions.findLast(({ id }) => id === turn.id);
   if (!decision) return null;
-  const share = (now - turn.from) / (turn.until - turn.from);
-  return { decision, stage: TURN_STAGES[Math.floor(share * TURN_STAGES.length)] ?? 'assign' };
+  const progress = ((now - turn.from) / (turn.until - turn.from)) * TURN_STAGES.length;
+  const stage = TURN_STAGES[Math.floor(progress)] ?? 'assign';
+  if (stage !== 'filter') return { decision, stage };
+  return { decision, stage, filtersApplied: 1 + Math.floor((progress % 1) * funnelOf(decision).length) };
+}
+
+/** Returns the decisions that the arrows step through: those of the whole story if `shown` is one of them, and otherwise all. */
+export function reachableDecisions(
+  { story }: Snapshot,
+  all: readonly Decision[],
+  shown: Decision | undefined,
+): readonly Decision[] {
+  const since = story ? firstTriggerOf(story) : 0;
+  return shown && shown.id > since ? all.filter(({ id }) => id > since) : all;
 }
 
 /** `decisions` are those of `events` that can be drawn. The task that the caption names comes first, then one without a node. */
@@ -50,7 +70,7 @@ export function currentDecision(
   decisions: readonly Decision[],
 ): Decision | null {
   if (dispatcherOf(snapshot) === null) return null;
-  const since = snapshot.story?.trigger ?? 0;
+  const since = snapshot.story ? firstTriggerOf(snapshot.story) : 0;
   const waiting = snapshot.tasks.filter(isWaiting);
   const latest = decisions.at(-1);
   if (!latest || latest.id < since) return null;
@@ -98,7 +118,7 @@ export function isOutdated(decision: Decision, snapshot: Snapshot, events: reado
   if (refused.some(([host, filter]) => filter === 'ready' && isAvailable(host) && !ranked.includes(host))) return true;
   const later = eventsAfter(events, decision.id);
   // The old tasks of an update stop after the decision, and its story accounts for that.
-  const isTold = decision.id > (snapshot.story?.trigger ?? Number.POSITIVE_INFINITY);
+  const isTold = snapshot.story && decision.id > firstTriggerOf(snapshot.story);
   if (
     !isTold &&
     later.some((event) => event.kind === 'task.desired' && (event.data.to === 'shutdown' || event.data.to === 'remove'))

@@ -95,7 +95,7 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; look:
                   ? [taskStateText(state), bar.why].filter(Boolean).join('. ')
                   : undefined
               }
-              className="absolute inset-y-0 flex items-center text-caption/3 whitespace-nowrap"
+              className="absolute inset-y-0 flex items-center text-small/3 whitespace-nowrap"
               style={{ left: x(from) - left, width, ...phaseStyle(phase, bar.isNew, look) }}
             >
               {text && <span className="pl-2">{text}</span>}
@@ -124,7 +124,7 @@ export function BarLegend({ look }: { look: Identity }): JSX.Element {
   return (
     <ul
       aria-label={t`Legend`}
-      className="flex flex-none flex-wrap gap-x-2.5 px-4 py-1 in-data-compact:py-px text-caption text-t2"
+      className="flex flex-none flex-wrap gap-x-2.5 px-4 py-1 in-data-compact:py-px text-small text-t2"
     >
       {phases.map(([label, phase, isCurrentSpec]) => (
         <li key={label} className={item}>

@@ -113,7 +113,7 @@ function LaneLabel(props: { lane: Lane; text: string; width: number; isOneLine: 
     >
       {text}{' '}
       {node !== lane.label && (
-        <span className={`text-caption/3.5 font-normal text-t2 ${isOneLine ? 'inline-block' : 'block'}`}>{node}</span>
+        <span className={`text-small/3.5 font-normal text-t2 ${isOneLine ? 'inline-block' : 'block'}`}>{node}</span>
       )}
     </button>
   );

@@ -31,7 +31,7 @@ export function TimeChart({ name, window, labelWidth, marks, children }: Props):
       tabIndex={0}
       className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto"
     >
-      <div className={`sticky top-0 z-10 bg-stage text-caption ${marks ? 'h-9 in-data-compact:h-8' : 'h-5'}`}>
+      <div className={`sticky top-0 z-10 bg-stage text-small ${marks ? 'h-9 in-data-compact:h-8' : 'h-5'}`}>
         {ticks
           .filter((at) => x(at) + 8 <= width)
           .map((at) => (

@@ -1,28 +1,53 @@
 /** Combines the playhead's decision with what the user or a lesson has chosen. A choice lasts until the story moves on. */
+import { t } from '@lingui/core/macro';
 import { useEffect, useMemo, useState } from 'react';
 import type { Decision } from '../../../diagnosis/facts/decision-figures.ts';
-import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { historyKey, useCluster } from '../../state/cluster-store.ts';
 import { eventsUpTo } from '../../state/event-log.ts';
-import { splitRef, taskWithId } from '../../state/rows.ts';
+import { serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
 import { useAskedService } from '../canvas/asked-service.ts';
-import { currentDecision, isDrawable, isOutdated, type Stage, type Subject, turnAt } from './subject.ts';
+import { withoutStack } from '../canvas/short-names.ts';
+import { type Placement, placementOf, replacedHost } from './placement.ts';
+import {
+  currentDecision,
+  isDecision,
+  isDrawable,
+  isOutdated,
+  isWaiting,
+  reachableDecisions,
+  type Stage,
+  type Subject,
+  taskOfDecision,
+  turnAt,
+} from './subject.ts';
 
 export interface Following {
-  events: readonly TraceEvent[];
   /** The decisions that the arrows step through. */
   decisions: readonly Decision[];
   subject: Subject | null;
+  placement: Placement | null;
+  /** The subject's task still waits for a node. */
+  isPending: boolean;
+  /** The host of the task that the subject's task replaces. */
+  replacedOn: string | null;
   /** The user has chosen another decision than the playhead's. */
   isChosen: boolean;
   isPast: boolean;
   /** The service that was last chosen. The task history stays on it. */
   serviceId: string | null;
   /** Takes a service, a task or a decision's event. Null follows the playhead again. */
-  choose(ref: ObjectRef | null, stage?: Stage): void;
+  choose(ref: ObjectRef | null, stage?: Stage, filtersApplied?: number): void;
+}
+
+interface Choice extends Omit<Subject, 'decision'> {
+  ref: ObjectRef;
+  /** The playhead's turn and the number of events when it was made. */
+  moment: string;
+  after: number;
 }
 
 export function useSubject(snapshot: Snapshot): Following {
@@ -33,20 +58,21 @@ export function useSubject(snapshot: Snapshot): Following {
   const asked = useAskedService();
   const { eventCount, story } = snapshot;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the log is changed in place.
-  const [events, all] = useMemo(() => {
+  const [events, all, traced] = useMemo(() => {
     const shown = eventsUpTo(useCluster.getState().events.list, eventCount);
-    return [shown, hasInternals ? shown.filter(isDrawable) : []] as const;
+    const decisions = hasInternals ? shown.filter(isDecision) : [];
+    return [shown, decisions, decisions.filter(isDrawable)] as const;
   }, [history, version, eventCount, hasInternals]);
-  const own = asked ? all.filter(({ objects }) => objects.includes(`service:${asked}`)) : all;
+  const own = asked ? traced.filter(({ objects }) => objects.includes(`service:${asked}`)) : traced;
   const turn = turnAt(snapshot, own);
   const current = turn?.decision ?? currentDecision(snapshot, events, own);
 
   const moment = `${history} ${turn?.decision.id} ${turn?.stage}`;
-  const [choice, setChoice] = useState<{ ref: ObjectRef; stage: Stage; moment: string; after: number } | null>(null);
+  const [choice, setChoice] = useState<Choice | null>(null);
   if (choice && (choice.moment !== moment || (story?.trigger ?? 0) > choice.after)) setChoice(null);
   const [serviceId, setServiceId] = useState(asked);
-  const choose = (ref: ObjectRef | null, stage: Stage = 'assign'): void => {
-    setChoice(ref && { ref, stage, moment, after: eventCount });
+  const choose = (ref: ObjectRef | null, stage: Stage = 'assign', filtersApplied?: number): void => {
+    setChoice(ref && { ref, stage, filtersApplied, moment, after: eventCount });
     setServiceId(ref && serviceOf(ref, snapshot, all));
   };
   useEffect(() => {
@@ -60,19 +86,24 @@ export function useSubject(snapshot: Snapshot): Following {
     if (selection && !isLeftOver && serviceOf(selection, snapshot, all)) choose(selection);
   }, [selection]);
 
-  const chosen =
-    choice && all.findLast(({ id, objects }) => choice.ref === `event:${id}` || objects.includes(choice.ref));
+  const isMeant = ({ id, objects }: Decision): boolean =>
+    choice !== null && (choice.ref === `event:${id}` || objects.includes(choice.ref));
+  const chosen = choice && (traced.findLast(isMeant) ?? all.findLast(isMeant));
   const subject: Subject | null = choice
     ? chosen
-      ? { decision: chosen, stage: choice.stage }
+      ? { decision: chosen, stage: choice.stage, filtersApplied: choice.filtersApplied }
       : null
     : (turn ?? (current && { decision: current, stage: 'assign' }));
   const isChosen = choice !== null && chosen !== current;
-  const isOfStory = story && subject && subject.decision.id > story.trigger;
+  const decision = subject?.decision;
+  const task = decision && taskOfDecision(snapshot, decision);
+  const service = decision && serviceWithId(snapshot, objectId(decision.objects, 'service'));
   return {
-    events,
-    decisions: isOfStory ? all.filter(({ id }) => id > story.trigger) : all,
+    decisions: reachableDecisions(snapshot, all, decision),
     subject,
+    placement: decision ? placementOf(decision, snapshot, service ? withoutStack(service) : t`removed service`) : null,
+    isPending: task !== undefined && isWaiting(task),
+    replacedOn: decision ? replacedHost(decision, events, snapshot) : null,
     isChosen,
     isPast: Boolean(isChosen && chosen && (chosen.at !== current?.at || isOutdated(chosen, snapshot, events))),
     serviceId,

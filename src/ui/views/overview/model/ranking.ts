@@ -2,13 +2,13 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { type DecidingRule, type Decision, decidingRule } from '../../../../diagnosis/facts/decision-figures.ts';
-import { nodeStateText } from '../../../../diagnosis/words/docker-terms.ts';
-import { filterName, rejectionText } from '../../../../diagnosis/words/reasons.ts';
+import { rejectionText } from '../../../../diagnosis/words/reasons.ts';
 import type { RankedNode, RejectedNode } from '../../../../protocol/event-payloads.ts';
 import type { TraceEvent } from '../../../../protocol/events.ts';
 import { MAX_FAILURES } from '../../../../protocol/scheduler-limits.ts';
 import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { splitRef, taskWithId } from '../../../state/rows.ts';
+import { briefRejection } from '../../canvas/brief-rejection.ts';
 import { taskLabel } from '../../canvas/marks/message-looks.ts';
 import type { NodeCondition } from '../../canvas/node-condition.ts';
 import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';
@@ -176,11 +176,7 @@ export function gainTexts(given: number, gain?: string): string[] {
 function rejection([, filter, text, , [reason]]: RejectedNode): Rank {
   const state =
     reason?.code === 'availability' ? reason.availability : reason?.code === 'not-ready' ? reason.state : null;
-  const texts = [state ? nodeStateText(state) : filterName(filter)];
-  if (reason?.code === 'constraint') {
-    const constraint = reason.key.replace(/^node\.(labels\.)?/, '') + reason.operator + reason.value;
-    texts.unshift(t`fails ${constraint}`, constraint);
-  }
+  const texts = briefRejection(filter, reason);
   const condition = state === 'down' ? 'down' : state === 'drain' ? 'drained' : undefined;
   return { verdict: 'rejected', texts, condition, description: reason ? rejectionText(reason) : text, given: 0 };
 }

@@ -1,0 +1,87 @@
+/** Divides each card between its tasks and the verdict, which stands below them, or beside them in a picture on its side. */
+import type { Box } from '../../state/geometry.ts';
+import { type Ruler, rulerOf } from '../canvas/fit-words.ts';
+import type { Measure } from '../canvas/geometry.ts';
+import { type CardHead, cardHeads } from '../parts/card-head.ts';
+import { type FilledRoom, fillEvenly, fillRoom } from '../parts/columns/fill.ts';
+import type { Frame } from '../parts/columns/frame.ts';
+import { SMALL_TYPE } from '../parts/sizes.ts';
+import type { Scene, SceneNode } from './scene.ts';
+
+/** Its boxes count from the card's corner, except for `box`. */
+export interface Card extends Pick<FilledRoom, 'tiles' | 'headings'> {
+  node: SceneNode;
+  box: Box;
+  head: CardHead;
+  foot: Box;
+  /** Each is empty if none of its wordings fits. */
+  words: Record<'title' | 'belief' | 'reason', string>;
+}
+
+export const FOOT_LINE = 15;
+const PADDING = 4;
+const BELIEF_ICON = 17;
+/** The share of a card's body that is kept for the verdict. */
+const SHARE = { upright: 0.48, sideways: 0.52 } as const;
+
+export function cardsOf({ nodes, subject }: Scene, { boxes, form, isSideways }: Frame, measure: Measure): Card[] {
+  if (nodes.length === 0) return [];
+  const { w, h } = boxes[0]!;
+  const heads = cardHeads(nodes, form, { w: w - (isSideways ? PADDING : 0), h }, measure);
+  const { body } = heads[0]!;
+  const lines = Math.max(1, Math.min(form === 'wide' ? 2 : 4, Math.floor((body.h * SHARE.upright) / FOOT_LINE)));
+  const kept = isSideways ? Math.round(body.w * SHARE.sideways) : lines * FOOT_LINE + 2 * PADDING;
+  const box = isSideways ? { ...body, w: body.w - kept - PADDING } : { ...body, h: body.h - kept - 2 };
+  const room = { box, rails: 0, isSideways, measure };
+  const fillings = fillEvenly(nodes, (index, least) => fillRoom(nodes[index]!.tiles, [room], least, subject));
+  return nodes.map((node, index): Card => {
+    const { tiles, headings } = fillings[index]!;
+    const card = { node, box: boxes[index]!, head: heads[index]!, tiles, headings };
+    if (isSideways) {
+      const y = form === 'slim' ? 0 : body.y;
+      const foot = { x: body.x + body.w - kept, y, w: kept, h: h - y - (form === 'slim' ? 0 : PADDING) };
+      return { ...card, foot, words: wordsIn(node, kept - 2 * PADDING, foot.h, measure).words };
+    }
+    // A long reason may take the room that the tasks have left.
+    const free = h - Math.max(body.y, ...tiles.map((tile) => tile.box.y + tile.box.h)) - 2 - 2 * PADDING;
+    const { words, height } = wordsIn(node, w - 2 * PADDING, free, measure);
+    const footHeight = Math.max(kept, height + 2 * PADDING);
+    return { ...card, foot: { x: 0, y: h - footHeight, w, h: footHeight }, words };
+  });
+}
+
+/** The title has the first claim on the lines, then the leader's belief, and then the reason. */
+function wordsIn(
+  { verdict, belief }: SceneNode,
+  width: number,
+  height: number,
+  measure: Measure,
+): { words: Card['words']; height: number } {
+  const most = Math.floor(height / FOOT_LINE);
+  let used = 0;
+  const take = (wordings: readonly string[], weight: number, lines: number, indent = 0): string => {
+    const linesOf = (text: string): number => lineCount(text, width - indent, rulerOf(measure, SMALL_TYPE, weight));
+    const text = wordings.find((one) => linesOf(one) <= Math.min(lines, most - used));
+    used += text ? linesOf(text) : 0;
+    return text ?? '';
+  };
+  const title = take(verdict?.titles ?? [], 700, most > 2 ? 2 : 1) || take(verdict?.titles ?? [], 700, 2);
+  const words = {
+    title,
+    belief: verdict?.standing === 'rejected' ? '' : take(belief?.wordings ?? [], 700, 1, BELIEF_ICON),
+    reason: take(verdict?.reasons.filter((one) => !title.endsWith(one)) ?? [], 400, most),
+  };
+  return { words, height: used * FOOT_LINE };
+}
+
+/** Returns infinity if a single word is too wide. */
+function lineCount(text: string, width: number, ruler: Ruler): number {
+  let [count, line] = [1, ''];
+  for (const word of text.split(' ')) {
+    if (ruler(word) > width) return Number.POSITIVE_INFINITY;
+    const longer = line ? `${line} ${word}` : word;
+    if (ruler(longer) <= width) line = longer;
+    else [count, line] = [count + 1, word];
+  }
+  return count;
+}

@@ -1,0 +1,112 @@
+/** Describes the picture: the Overview's nodes and tasks, and the scheduler's verdict on each node. */
+
+import { t } from '@lingui/core/macro';
+import type { AskedDrawings } from '../../../course/format/page-parts.ts';
+import { isCountdownIdle } from '../../../diagnosis/facts/working-quorum.ts';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { objectId } from '../../narration/event-subjects.ts';
+import { nodeOfMachine } from '../../state/rows.ts';
+import { dispatcherOf } from '../canvas/dispatcher-of.ts';
+import { TIME } from '../canvas/node-line.ts';
+import { nodeProblems } from '../canvas/node-problems.ts';
+import { hasEnded, isWantedDown } from '../canvas/task-states.ts';
+import { type Shown, tilesByMachine } from '../parts/columns/node-tiles.ts';
+import { type ColumnNode, type ColumnPlan, columnPlan } from '../parts/columns/plan.ts';
+import { allLooks } from '../parts/columns/service-looks.ts';
+import type { Tile } from '../parts/tile.ts';
+import type { Placement } from './placement.ts';
+import { taskOfDecision } from './subject.ts';
+import type { Following } from './use-subject.ts';
+import { countText, type Verdict, verdictsOf } from './verdicts.ts';
+
+export interface SceneNode extends ColumnNode {
+  tiles: Tile[];
+  verdict: Verdict | null;
+}
+
+export interface Scene extends ColumnPlan {
+  nodes: SceneNode[];
+  pending: Tile[];
+  /** The task that is being placed. */
+  subject: ObjectRef[];
+  /** The tasks that were placed after the decision that the user has chosen. */
+  later: ReadonlySet<string>;
+}
+
+type Told = Pick<Following, 'subject' | 'placement' | 'decisions' | 'isChosen' | 'isPast'>;
+
+export function sceneOf(snapshot: Snapshot, shown: Shown, told: Told, asked: AskedDrawings): Scene {
+  const { subject, placement, isChosen, isPast } = told;
+  const { picks, isLater } = splitAt(snapshot, told);
+  // The scheduler counts its own picks before they are committed.
+  const hostOf = ({ id, machine }: TaskView): string | null => machine ?? picks.get(id) ?? null;
+  const tiles = tilesByMachine(snapshot, shown, allLooks(snapshot), { hostOf });
+  const verdictOn =
+    subject && placement
+      ? verdictsOf(placement, subject, snapshot, isPast)
+      : (host: string) => presentLoad(host, snapshot);
+  const plan = columnPlan(snapshot, shown.machines, asked);
+  return {
+    ...plan,
+    nodes: plan.nodes.map((node) => ({ ...node, tiles: tiles.get(node.name) ?? [], verdict: verdictOn(node.name) })),
+    pending: tiles.get(null) ?? [],
+    subject: subject ? [`task:${objectId(subject.decision.objects, 'task')}`] : [],
+    later: new Set(isChosen ? shown.tasks.filter(isLater).map(({ id }) => `task:${id}`) : []),
+  };
+}
+
+/** Tells the picks that had been made at the subject's stage, by task, from the tasks that were placed afterwards. */
+function splitAt(
+  snapshot: Snapshot,
+  { subject, decisions }: Told,
+): { picks: ReadonlyMap<string | null, string>; isLater(task: TaskView): boolean } {
+  const picks = new Map<string | null, string>();
+  if (!subject) return { picks, isLater: () => false };
+  const last = subject.decision.id - Number(subject.stage !== 'assign');
+  const later = new Set<string | null>();
+  for (const { kind, id, objects, data } of decisions) {
+    if (kind !== 'scheduler.decision') continue;
+    if (id <= last) picks.set(objectId(objects, 'task'), data.node);
+    else later.add(objectId(objects, 'task'));
+  }
+  // Most decisions of a large batch are not recorded.
+  const since = taskOfDecision(snapshot, subject.decision)?.createdAt ?? subject.decision.at;
+  return { picks, isLater: ({ id, createdAt }) => later.has(id) || (createdAt >= since && !picks.has(id)) };
+}
+
+/** Without a decision, a node shows how many tasks the scheduler would count, and the time until it is marked Down. */
+function presentLoad(host: string, snapshot: Snapshot): Verdict | null {
+  const node = nodeOfMachine(snapshot, host);
+  if (!node) return null;
+  const counted = snapshot.tasks.filter(
+    (task) => task.nodeId === node.id && task.state !== 'pending' && !hasEnded(task.state) && !isWantedDown(task),
+  );
+  const tasks = countText(counted.length);
+  const reasons = [t`${tasks} assigned`, tasks];
+  const isSilent = node.silence && dispatcherOf(snapshot) !== null && !isCountdownIdle(node, snapshot);
+  return isSilent
+    ? { standing: 'silent', titles: [t`Down in ${TIME}`], reasons }
+    : { standing: 'none', titles: [], reasons };
+}
+
+/** Reduces a large cluster to the `count` nodes that tell most: the chosen one, one for each filter, and then the best of the rest. */
+export function excerptOf(snapshot: Snapshot, shown: Shown, placement: Placement | null, count: number): Shown {
+  const { chosen, funnel = [], rejected = [], ranked = [] } = placement ?? {};
+  const examples = funnel.map(({ filter }) => rejected.find((one) => one.filter === filter)?.node);
+  const told = placement
+    ? [chosen, ...examples, ...[...ranked, ...rejected].map(({ node }) => node)]
+    : (snapshot.story?.nodes ?? []);
+  const priorityOf = (machine: MachineView): number =>
+    told.includes(machine.name)
+      ? told.indexOf(machine.name)
+      : told.length + Number(nodeProblems(snapshot, machine).length === 0);
+  const ordered = shown.machines
+    .map((machine) => ({ name: machine.name, priority: priorityOf(machine) }))
+    .sort((a, b) => a.priority - b.priority);
+  const kept = new Set(ordered.slice(0, count).map(({ name }) => name));
+  return {
+    machines: shown.machines.filter(({ name }) => kept.has(name)),
+    tasks: shown.tasks.filter(({ machine }) => machine === null || kept.has(machine)),
+  };
+}

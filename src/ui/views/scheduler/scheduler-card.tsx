@@ -1,0 +1,54 @@
+/** Draws a node's card in the Scheduler view, with its tasks and the verdict on it. */
+import { Crown } from 'lucide-react';
+import type { JSX } from 'react';
+import { useCanFault } from '../../actions/quick-actions.ts';
+import { boxStyle } from '../canvas/geometry.ts';
+import { CountdownText } from '../parts/clocks.tsx';
+import { CardTile, Headings } from '../parts/columns/card-tile.tsx';
+import { useHighlight } from '../parts/highlight.ts';
+import { NodeCard } from '../parts/node-card.tsx';
+import { type Card, FOOT_LINE } from './cards.ts';
+import type { Scene } from './scene.ts';
+
+const CORNER = { x: 0, y: 0 };
+
+export function SchedulerCard({ card, scene }: { card: Card; scene: Scene }): JSX.Element {
+  const { node, box, head, tiles, headings, foot, words } = card;
+  const { name, verdict, belief } = node;
+  const canKill = useCanFault();
+  const isSilent = verdict?.standing === 'silent';
+  const hint = isSilent ? belief?.hint : [verdict?.titles[0], verdict?.reasons[0]].filter(Boolean).join(' · ');
+  return (
+    <NodeCard
+      node={node}
+      head={head}
+      highlight={useHighlight(`machine:${name}`)}
+      canKill={canKill}
+      data-off={!node.power || undefined}
+      data-standing={verdict?.standing}
+      style={boxStyle(box)}
+    >
+      <Headings headings={headings} origin={CORNER} />
+      {tiles.map((placed) => (
+        <div
+          key={placed.tile.ref}
+          data-later={(placed.counted ?? [placed.tile]).every(({ ref }) => scene.later.has(ref)) || undefined}
+        >
+          <CardTile placed={placed} origin={CORNER} canKill={canKill} subject={scene.subject} />
+        </div>
+      ))}
+      {verdict && (
+        <div data-hint={hint} className="sched-verdict" style={{ ...boxStyle(foot), lineHeight: `${FOOT_LINE}px` }}>
+          <b>{isSilent ? <CountdownText node={name} countdown="down" text={words.title} /> : words.title}</b>{' '}
+          {words.belief && (
+            <b data-belief={name} data-hint={belief?.hint}>
+              <Crown size={13} aria-hidden="true" />
+              {words.belief}
+            </b>
+          )}{' '}
+          <span>{words.reason}</span>
+        </div>
+      )}
+    </NodeCard>
+  );
+}
