@@ -3,9 +3,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
-import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { serviceWithId } from '../../state/rows.ts';
 import { NodeTable } from './node-table.tsx';
 import { type Placement, rankText } from './placement.ts';
 
@@ -17,8 +15,6 @@ interface Props {
 }
 
 export function DecisionTable({ placement, nodes, isCompact }: Props): JSX.Element {
-  const theme = useCluster((state) => state.theme);
-  const hueIndex = useCluster(({ snapshot }) => serviceWithId(snapshot, placement.serviceId)?.hueIndex ?? NO_SERVICE);
   const { error, event, isPreassigned } = placement;
   return (
     <>
@@ -29,9 +25,7 @@ export function DecisionTable({ placement, nodes, isCompact }: Props): JSX.Eleme
           onClick={() => useCluster.getState().select(`event:${event.id}`)}
         >{t`Show the event`}</Button>
       </div>
-      {(error || !isPreassigned) && (
-        <NodeTable placement={placement} nodes={nodes} look={serviceIdentity(hueIndex, theme)} isCompact={isCompact} />
-      )}
+      {(error || !isPreassigned) && <NodeTable placement={placement} nodes={nodes} isCompact={isCompact} />}
     </>
   );
 }

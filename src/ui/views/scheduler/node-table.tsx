@@ -3,7 +3,6 @@ import { plural, t } from '@lingui/core/macro';
 import { Ban, Check } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Criterion } from '../../../diagnosis/facts/decision-figures.ts';
-import type { Identity } from '../../look/identity.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import type { Placement, RankedNode, RejectedNode } from './placement.ts';
 import { filledText } from './placement.ts';
@@ -11,16 +10,13 @@ import { filledText } from './placement.ts';
 interface Props {
   placement: Placement;
   nodes: ReadonlySet<string>;
-  look: Identity;
   isCompact: boolean;
 }
 
-/** A count above this is shown as a number only. */
-const MAX_SQUARES = 6;
 /** A compact table does not repeat a service name longer than this. The heading above it has the name. */
 const LONGEST_COMPACT_NAME = 8;
 
-export function NodeTable({ placement, nodes, look, isCompact }: Props): JSX.Element {
+export function NodeTable({ placement, nodes, isCompact }: Props): JSX.Element {
   const { ranked, rejected, eligible, filled, chosen, task, service, decidedBy } = placement;
   const hasName = !isCompact || service.length <= LONGEST_COMPACT_NAME;
   const columns: { criterion: Criterion; title: string }[] = [
@@ -32,11 +28,8 @@ export function NodeTable({ placement, nodes, look, isCompact }: Props): JSX.Ele
   const filters = placement.filters.join(', ');
   const cell = 'border-t border-line px-2 in-data-compact:px-1';
   const count = (node: RankedNode, criterion: Criterion): JSX.Element => (
-    <td key={criterion} className={cell}>
-      <span className={`flex items-center gap-0.5 ${criterion === decidedBy ? 'font-bold' : ''}`}>
-        <span className="min-w-4">{node[criterion]}</span>
-        {criterion === 'serviceTasks' && <Squares count={node.serviceTasks} look={look} />}
-      </span>
+    <td key={criterion} className={`${cell} ${criterion === decidedBy ? 'font-bold' : ''}`}>
+      {node[criterion]}
     </td>
   );
   return (
@@ -68,13 +61,12 @@ export function NodeTable({ placement, nodes, look, isCompact }: Props): JSX.Ele
                 {columns.map(({ criterion }) => count(row, criterion))}
                 <td className={cell}>
                   {row.node === chosen && (
-                    <b
-                      data-hint={t`The scheduler assigned ${task} to this node`}
-                      className="inline-block rounded-control border px-1.5 wrap-anywhere in-data-compact:wrap-normal"
-                      style={{ background: look.fill, borderColor: look.edge, color: look.ink }}
-                    >
-                      {hasName ? task : <Check size={14} role="img" aria-label={task} className="inline" />}
-                    </b>
+                    <Check
+                      size={14}
+                      role="img"
+                      aria-label={t`The scheduler assigned ${task} to this node`}
+                      className="text-accent"
+                    />
                   )}
                 </td>
               </tr>
@@ -136,15 +128,4 @@ export function NodeName({ name }: { name: string }): JSX.Element {
       </button>
     </th>
   );
-}
-
-function Squares({ count, look }: { count: number; look: Identity }): JSX.Element[] {
-  return Array.from({ length: count > MAX_SQUARES ? 0 : count }, (_, index) => index).map((index) => (
-    <span
-      key={index}
-      data-hint={t`A task of this service that the node already had`}
-      className="hidden size-3 rounded-[2px] border @lg:block"
-      style={{ background: look.fill, borderColor: look.edge }}
-    />
-  ));
 }

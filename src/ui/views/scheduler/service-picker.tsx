@@ -42,7 +42,8 @@ function ServiceLabel({ service }: { service: ServiceView }): JSX.Element {
   return (
     <>
       <ServiceIcon hueIndex={service.hueIndex} image={service.image} />
-      <b className="text-t1 phone:whitespace-normal phone:wrap-anywhere">{shorten(service.name)}</b> {figure}
+      <b className="text-t1 phone:whitespace-normal phone:wrap-anywhere">{shorten(service.name)}</b>{' '}
+      <span className="phone:sr-only">{figure}</span>
     </>
   );
 }
