@@ -8,7 +8,8 @@ import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const view = (swarm: SwarmPage): Locator => swarm.page.getByRole('tabpanel', { name: 'The swarm' });
 const button = (swarm: SwarmPage, name: string | RegExp): Locator => view(swarm).getByRole('button', { name });
-const explanation = (swarm: SwarmPage): Locator => view(swarm).getByRole('status');
+const explanation = (swarm: SwarmPage): Locator => swarm.page.getByRole('dialog');
+const box = (swarm: SwarmPage, service: string): Locator => view(swarm).locator(`[data-workload="${service}"]`);
 
 /** Returns the names of the networks whose areas contain a service's box. */
 function areasAround(swarm: SwarmPage, service: string): Promise<string[]> {
@@ -73,10 +74,9 @@ test('one vote is followed from the client to result', async ({ swarm }) => {
   await swarm.open('./?start=voting-app&lens=application');
   expect(await areasAround(swarm, 'vote')).toEqual(['frontend']);
   expect(await areasAround(swarm, 'worker')).toEqual(['backend', 'frontend']);
-  await expect(button(swarm, /^db,/)).toContainText('Volume db-data');
+  await expect(box(swarm, 'db')).toContainText('Volume db-data');
   await expect(button(swarm, /worker has connected to redis/)).toBeVisible();
   await expect(button(swarm, /vote has connected to redis/), 'nobody has voted yet').toBeHidden();
-  await expect(explanation(swarm)).toContainText('No arrow leaves vote yet');
 
   await button(swarm, 'Cast a vote').press('Enter');
   await showStep(swarm, 1);
@@ -95,10 +95,10 @@ test('one vote is followed from the client to result', async ({ swarm }) => {
     );
     expect(await button(swarm, /^db,/).boundingBox(), 'the diagram holds still').toEqual(place);
   }
-  await expect(explanation(swarm), 'only the caption tells the story').toBeEmpty();
   await swarm.page.getByText('Back to now').click();
   await button(swarm, /vote has connected to redis/).click();
   await expect(explanation(swarm)).toContainText('over the network frontend.1 request was answered.');
+  await swarm.page.keyboard.press('Escape');
   expect((await swarm.run('node1', 'curl -s localhost:5001')).screen).toContain('1 vote');
 
   await button(swarm, /^db,/).click();
@@ -112,7 +112,9 @@ test('a failing connection is marked and explained, but not at an earlier moment
   await swarm.advance(25);
   expect(await areasAround(swarm, 'worker')).toEqual(['frontend']);
   await expect(button(swarm, /worker cannot reach db/)).toHaveAttribute('data-status', 'failing');
+  await button(swarm, /worker cannot reach db/).click();
   await expect(explanation(swarm)).toContainText('The name db was not found, because the two share no network.');
+  await swarm.page.keyboard.press('Escape');
   await swarm.page.evaluate((moment) => window.swarmscope.time.look(moment), before);
   await expect(button(swarm, /worker has connected to db/)).toHaveAttribute('data-status', 'ok');
 });
@@ -181,7 +183,7 @@ volumes: {data: {}}
   await button(swarm, 'Filter').click();
   await swarm.page.getByRole('dialog').locator('input').fill('stack=qa');
   await expect(view(swarm).getByRole('heading')).toHaveText(['Stack qa']);
-  await expect(button(swarm, /^qa_db,/)).toContainText('Volume data');
+  await expect(box(swarm, 'qa_db')).toContainText('Volume data');
 });
 
 for (const [name, address] of [
@@ -223,7 +225,7 @@ test('where areas do not fit, a network highlights the boxes that carry its mark
     .locator('[data-mark]')
     .hover();
   await expect(members).toHaveText([/grafana-dashboards/, /grafana-image-renderer/, /node-exporter/, /prometheus/]);
-  await explanation(swarm).hover();
+  await swarm.caption.hover();
   await expect(members).toHaveCount(0);
 
   await button(swarm, /^Network .*_edge$/).press('Enter');
@@ -285,25 +287,37 @@ test('beyond 30 services, stacks are collapsed and the diagram can be zoomed @lo
   await expect(packet(swarm)).toBeInViewport({ ratio: 0.99 });
 });
 
-test('lists the failing services, and brings the chosen one into sight @long', async ({ swarm }) => {
+test('the graph shows a partition and a task that runs twice, and outlives the last manager', async ({ swarm }) => {
+  await swarm.open('./?start=voting-app&view=application');
+  await swarm.page.evaluate(() => window.swarmscope.fault('partition', 'node4', ['node4']));
+  await swarm.advance(2);
+  await expect(view(swarm).locator('[data-break=partition]')).toHaveCount(1);
+  await swarm.advance(40);
+  await expect(box(swarm, 'redis').locator('[data-side]')).toHaveText(['B', 'A']);
+  await expect(button(swarm, 'redis.1, Still running')).toContainText('node4');
+
+  for (const node of ['node1', 'node2', 'node3'])
+    await swarm.page.evaluate((name) => window.swarmscope.fault('power-off', name), node);
+  await swarm.advance(2);
+  await expect(services(swarm)).toHaveCount(5);
+  expect(await areasAround(swarm, 'worker')).toEqual(['backend', 'frontend']);
+});
+
+test('a service that is selected elsewhere comes into sight @long', async ({ swarm }) => {
   await swarm.page.setViewportSize({ width: 911, height: 433 });
   await swarm.open();
   await deployRealStacks(swarm);
   await swarm.view('Application').click();
-  const box = button(swarm, /^production-webshop-search_synonyms-database,/);
+  const name = 'production-webshop-search_synonyms-database';
   await expect(view(swarm).locator('[data-scroll-cue]')).toBeInViewport();
-  await expect(box).not.toBeInViewport();
-  await button(swarm, '2 failing services').click();
-  const items = swarm.page.getByRole('menuitem');
-  await expect(items).toContainText(['orders-database', 'synonyms-database']);
-  await items.last().click();
+  await expect(box(swarm, name)).toHaveAttribute('data-failing');
+  await expect(box(swarm, name)).not.toBeInViewport();
+  await button(swarm, new RegExp(`^${name},`)).dispatchEvent('click');
   await expect(swarm.selected).toContainText('synonyms-database');
-  await expect(box).toBeInViewport({ ratio: 0.9 });
+  await expect(box(swarm, name)).toBeInViewport({ ratio: 0.9 });
 });
 
-test('a lesson draws a typed request and its backends in place of the hint, and lists all services @long', async ({
-  swarm,
-}) => {
+test('a lesson draws a typed request and its backends, and lists all services @long', async ({ swarm }) => {
   await swarm.page.setViewportSize({ width: 1366, height: 650 });
   const lesson = new LessonColumn(swarm);
   await lesson.openOwn(
@@ -322,9 +336,9 @@ test('a lesson draws a typed request and its backends in place of the hint, and 
   await expect(button(swarm, /^Step \d/)).toHaveCount(3);
   await expect(view(swarm).getByRole('region', { name: /^Load balancer for demo_customers/ })).toBeVisible();
   await expect(button(swarm, 'Follow a request')).toBeHidden();
-  await expect(explanation(swarm)).toBeEmpty();
   await button(swarm, 'Step 3').click();
   await expect(explanation(swarm)).toContainText('customers_db');
+  await swarm.page.keyboard.press('Escape');
 
   await lesson.next.click();
   const rows = view(swarm).getByRole('region', { name: 'Services' }).getByRole('listitem');

@@ -42,5 +42,5 @@ test('the inspector and the Application view have the figures @long', async ({ s
   await expect(page.getByText('200 ms per request (assumed)')).toBeVisible();
   expect(await seriousFindings(swarm)).toEqual([]);
   await page.getByText('Application', { exact: true }).click();
-  await expect(page.locator('[data-queue]')).toHaveText([/^\d{3} waiting$/]);
+  await expect(page.locator('[data-queue]').first()).toHaveAccessibleName(/^\d+ waiting$/);
 });

@@ -12,8 +12,8 @@ test('three views show a lost node and its tasks', async ({ swarm }) => {
   await swarm.advance(3);
 
   await show(page, 'Application');
-  await expect(page.getByRole('button', { name: /^db, / })).toContainText('1 lost on node3');
-  await expect(page.getByRole('button', { name: /^redis, / })).toHaveAttribute('data-prominence', 'receded');
+  const box = page.locator('[data-workload=db]');
+  await expect(box.getByRole('button', { name: 'db.1, Stopped' })).toContainText('node3');
 
   await show(page, 'Network');
   await expect(page.getByText('Tasks of result')).toBeVisible();

@@ -20,7 +20,13 @@ const touches = ({ x, y, width, height }, point) =>
 async function drawn(viewer, filter = '', size = { width: 1334, height: 400 }) {
   const snapshots = await stepSnapshots(viewer);
   const diagrams = snapshots.map((snapshot) => diagramOf(snapshot, filter));
-  const [layout, ...later] = diagrams.map((diagram) => layOut(graphOf(diagram, null), size, false));
+  const [layout, ...later] = diagrams.map((diagram) =>
+    layOut(
+      graphOf(diagram, null, (text, type) => text.length * type * 0.56),
+      size,
+      false,
+    ),
+  );
   for (const one of later) expect(one, 'the diagram holds still').toEqual(layout);
   const steps = diagrams.slice(0, -1).map(({ calls, groups }, index) => {
     const followed = followedAt(snapshots[index].followed, index);

@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
-import { taskNews } from '../../../ui/views/application/task-news.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import { blaming } from '../../../ui/views/canvas/failing-services.ts';
 import { publishedPorts } from '../../../ui/views/canvas/request/published-ports.ts';
@@ -21,14 +20,15 @@ async function after(fault, seconds: number, start = 'first-swarm') {
   const { snapshot } = await call({ call: 'snapshot' });
   const [service] = snapshot.services;
   const layout = layoutRoute(routeModel(snapshot, snapshot.machines, null, { service }), null, 1300, 300);
-  return { snapshot, layout, news: taskNews(snapshot, service?.id).map(({ wordings }) => wordings[0]) };
+  const tiles = workloadsOf(snapshot, new Map())[0]?.tiles.filter(({ isPlain }) => !isPlain);
+  return { snapshot, layout, news: tiles?.map(({ host, states }) => `${host}: ${states[0]}`) };
 }
 
 const kill = { kind: 'power-off', machine: 'node4' };
 
 test('a dead node loses its task, and the overlay network bypasses it', async () => {
   const { layout, news } = await after(kill, 3);
-  expect(news).toEqual(['1 lost on node4']);
+  expect(news).toEqual(['node4: Stopped']);
   expect(overlayParts(layout)).toMatchObject({ gaps: [], bypasses: [expect.anything()] });
 });
 
@@ -38,7 +38,7 @@ test('the views return to rest after the recap', async () => {
 
 test('the sides of a partition stand apart, and both are alive', async () => {
   const { layout, news } = await after({ kind: 'partition', machine: 'node2', machines: ['node2', 'node4'] }, 3);
-  expect(news).toEqual([expect.stringMatching(/^\d cut off on node2, node4$/)]);
+  expect(new Set(news)).toEqual(new Set(['node2: Running, cut off', 'node4: Running, cut off']));
   const [{ x }] = riftOf(layout)!;
   expect(layout.nodes.filter(({ box }) => box.x > x).map(({ node }) => node.name)).toEqual(['node2', 'node4']);
   expect(layout.nodes.some(({ node }) => node.isDead)).toBe(false);
@@ -67,8 +67,8 @@ test('the routing mesh outlives the last manager', async () => {
 test('a task that is cut off and given up is not counted, and its replacement says that no node suits it', async () => {
   const { snapshot } = await after({ kind: 'partition', machine: 'node2', machines: ['node2'] }, 19, 'blog');
   const db = workloadsOf(snapshot, new Map()).find(({ name }) => name.endsWith('db'))!;
-  expect(db).toMatchObject({ running: 1, isShort: true, replicas: { count: 0 } });
-  expect(db.news!.at(-1)!.wordings[0]).toBe('1 new, no suitable node');
+  expect(db).toMatchObject({ running: 1, replicas: { count: 0, isFailing: true } });
+  expect(db.tiles.map(({ states }) => states[0])).toEqual(['Still running', 'No suitable node']);
 });
 
 test.each([

@@ -110,7 +110,7 @@ describe.each<[string, string, Step[], string]>([
     expect(sidebarCount(snapshot)).toBe(running.length);
     expect(serviceSummary(snapshot, 'web').status).toMatch(new RegExp(`^${running.length} of 6 running`));
     expect(running).toEqual(expect.arrayContaining(networkTasks(snapshot, host).map(({ ref }) => ref)));
-    if (seconds === 6) expect(workloadOf(snapshot, 'web').note).toBe(`${6 - running.length} missing`);
+    if (seconds === 6) expect(workloadOf(snapshot, 'web').replicas.note).toBe(`${6 - running.length} missing`);
     for (const task of believed) {
       const { status, isFailing } = summaryOf(snapshot, { kind: 'task', task });
       const isReplaced = snapshot.tasks.some(({ id, state }) => id === task.successor && state === 'running');
@@ -241,11 +241,10 @@ describe('a watched swarm', () => {
       tiles: [{ look: 'unconfirmed' }],
     });
     expect(workloadOf(snapshot, 'web')).toMatchObject({
-      isShort: true,
-      note: 'out of contact',
+      replicas: { isFailing: true, note: 'out of contact' },
       nodes: ['node2', 'node3'],
     });
-    expect(workloadOf(snapshot, 'db').isShort).toBe(false);
+    expect(workloadOf(snapshot, 'db').replicas.isFailing).toBe(false);
     expect(nodeSummary(snapshot, 'node1').isFailing).toBe(true);
     expect(serviceSummary(snapshot, 'web').isFailing).toBe(true);
     expect(summaryOf(snapshot, { kind: 'task', task: snapshot.tasks[0]! }).isFailing).toBe(true);
@@ -273,7 +272,7 @@ describe('a watched swarm', () => {
       services: [{ ...swarm.services[1]!, running: 0, live: 0, left: 1 }],
       tasks: [taskOf('db', 1, 1, 'node4', state, swarm.now, { desiredState: 'shutdown' })],
     };
-    expect(workloadOf(snapshot, 'db').isShort).toBe(isFailing);
+    expect(workloadOf(snapshot, 'db').replicas.isFailing).toBe(isFailing);
     expect(serviceSummary(snapshot, 'db').isFailing).toBe(isFailing);
   });
 });
@@ -285,6 +284,9 @@ test.each([
   ['--restart-condition none alpine false', true],
 ])('a simulated service created with %s fails: %s', async (options, isFailing) => {
   const snapshot = await play([['node1', `docker service create -d --name once ${options}`]], 20);
-  expect(workloadOf(snapshot, 'once')).toMatchObject({ isShort: isFailing, note: isFailing ? '' : 'completed' });
+  expect(workloadOf(snapshot, 'once').replicas).toMatchObject({
+    isFailing,
+    note: isFailing ? '1 not restarted' : 'completed',
+  });
   expect(serviceSummary(snapshot, 'once').isFailing).toBe(isFailing);
 });

@@ -2,17 +2,19 @@
 import { type JSX, useMemo, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useDrawings } from '../../state/drawings.ts';
 import { useFilter } from '../../state/filter.ts';
 import { isFollowing, useFollowed } from '../../state/followed.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { ApplicationDiagram } from './application-diagram.tsx';
+import { AskedBackends } from './asked-backends.tsx';
 import { diagramOf, isLarge, linksOf } from './diagram.ts';
-import { InfoBar } from './info-bar.tsx';
 import type { Emphasis } from './link-arrows.tsx';
 import { NoServices } from './no-services.tsx';
 import { useTestMarks } from './test-marks.ts';
 import { useCollapsing } from './use-collapsing.ts';
-import { useTrail } from './use-trail.ts';
+import { ViewControls } from './view-controls.tsx';
+import { withKnownServices } from './without-manager.ts';
 import { ZoomButtons } from './zoom-buttons.tsx';
 
 /** Counts and statuses need no faster updates; the moving dots do not go through React. */
@@ -25,9 +27,9 @@ export default function ApplicationView(): JSX.Element | null {
   // A step is drawn together with its snapshot, and so is the return from the story.
   const snapshot = useCluster((state) => (isFollowing(state) || throttled?.followed ? state.snapshot : throttled));
   const filter = useFilter((state) => state.text);
-  const diagram = useMemo(() => snapshot && diagramOf(snapshot, filter), [snapshot, filter]);
+  const diagram = useMemo(() => snapshot && diagramOf(withKnownServices(snapshot), filter), [snapshot, filter]);
   const followed = useFollowed();
-  const trail = useTrail();
+  const numbersHops = useDrawings(({ requests }) => requests !== undefined);
   const [picked, setPicked] = useState<string | null>(null);
   const testMarks = useTestMarks();
   const collapsing = useCollapsing(diagram, picked, testMarks);
@@ -36,10 +38,10 @@ export default function ApplicationView(): JSX.Element | null {
   const canZoom = isLarge(diagram);
   const emphasis: Emphasis = {
     followed,
-    trail,
+    trail: (numbersHops && !followed && snapshot?.network?.traces.at(-1)?.hops) || [],
     testMarks,
     active: linksOf(diagram).find(({ id }) => id === picked),
-    onPick: ({ id }) => setPicked(id === picked ? null : id),
+    onPick: (link) => setPicked(link?.id ?? null),
   };
   return (
     <div className="flex h-full flex-col [container-type:size]">
@@ -47,10 +49,9 @@ export default function ApplicationView(): JSX.Element | null {
         <NoServices isFiltered={diagram.isFiltered} />
       ) : (
         <>
+          <ViewControls diagram={diagram}>{canZoom && <ZoomButtons zoom={zoom} onZoom={setZoom} />}</ViewControls>
           <ApplicationDiagram diagram={diagram} emphasis={emphasis} collapsing={collapsing} zoom={canZoom ? zoom : 1} />
-          <InfoBar diagram={diagram} emphasis={emphasis} collapsing={collapsing}>
-            {canZoom && <ZoomButtons zoom={zoom} onZoom={setZoom} />}
-          </InfoBar>
+          <AskedBackends />
         </>
       )}
     </div>

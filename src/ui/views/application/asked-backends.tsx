@@ -14,7 +14,7 @@ export function AskedBackends(): JSX.Element {
     useShallow(({ snapshot }) => (snapshot && subject !== undefined ? findList(snapshot, subject) : null)),
   );
   return (
-    <div ref={element} hidden={!list} className="-my-0.5 min-w-0 flex-1 @max-2xl:basis-full">
+    <div ref={element} hidden={!list} className="mx-4 flex-none">
       {list && width > 0 && <BackendStrip id={list} width={width} stem={width / 3} />}
     </div>
   );

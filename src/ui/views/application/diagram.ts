@@ -9,6 +9,7 @@ import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { earlyCallOn } from '../../state/early-calls.ts';
 import { matchingServices, termsOf } from '../../state/filter.ts';
+import { cutPeers } from '../canvas/cut-off.ts';
 import { byStatus, isLeftBehind, isOfReplacedTasks, isSuperseded, type LinkStatus, statusOf } from './link-status.ts';
 import { type Call, callsOf, withAbsent } from './story-calls.ts';
 import {
@@ -52,6 +53,8 @@ export interface Link {
   readonly to: WorkloadInfo | null;
   readonly fromBox: string;
   readonly toBox: string;
+  /** A partition lies between all tasks of its two ends. */
+  readonly isSplit: boolean;
   /** Worst first; never empty. */
   readonly ports: LinkPort[];
 }
@@ -249,6 +252,11 @@ class GroupBuilder {
     return { ...call, group: group.id, fromBox, toBox, link: id };
   }
 
+  private isSplit(from: WorkloadInfo | null, to: WorkloadInfo | null): boolean {
+    if (!from?.nodes.length || !to?.nodes.length) return false;
+    return from.nodes.every((one) => to.nodes.every((other) => cutPeers(this.snapshot.links, one).has(other)));
+  }
+
   private join(
     { id: groupId, boxes, links }: Group,
     from: WorkloadInfo | null,
@@ -267,7 +275,7 @@ class GroupBuilder {
         : { id: `address:${host}`, kind: 'address', host, isExternal },
     );
     const id = `${groupId} ${fromBox}>${toBox}`;
-    const link = links.get(id) ?? { id, from, to, fromBox, toBox, ports: [] };
+    const link = links.get(id) ?? { id, from, to, fromBox, toBox, isSplit: this.isSplit(from, to), ports: [] };
     links.set(id, link);
     link.ports.push({ ...port, early: port.connection ? earlyCallOn(this.snapshot, port.connection.key) : undefined });
     link.ports.sort(byStatus);

@@ -3,11 +3,8 @@
 import { plural, t } from '@lingui/core/macro';
 import type { ConnectionFailure, ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import type { Finding } from '../../../protocol/finding.ts';
-import { isBehind } from '../../../protocol/finding.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import { describeSource } from '../../../stacks/report/inferred-calls.ts';
-import { withoutStack } from '../canvas/short-names.ts';
 import { inferredCallsOf, type Link, worstPort } from './diagram.ts';
 import { isProblem } from './link-status.ts';
 import { shareNetwork } from './workloads.ts';
@@ -15,19 +12,6 @@ import { shareNetwork } from './workloads.ts';
 export interface Explanation {
   readonly headline: string;
   readonly detail: string;
-}
-
-/** Names the overloaded service for which the link's target waits in vain, or returns an empty string. */
-export function bottleneckText(link: Link, findings: readonly Finding[]): string {
-  const [from, { port }] = [link.from?.name ?? null, worstPort(link).target];
-  const causes = findings.flatMap(({ code, subject, figures, cause }) => {
-    if (code !== 'requests-failing' || !figures.isPassedOn || !cause || !('finding' in cause)) return [];
-    return figures.from === from && figures.port === port && subject.id === worstPort(link).connection?.to?.id
-      ? cause.finding
-      : [];
-  });
-  const service = findings.find((one) => isBehind(one) && causes.includes(one.id))?.subject.name;
-  return service ? t`It waits for ${service}, which is overloaded.` : '';
 }
 
 export function explainLink(link: Link): Explanation {
@@ -188,18 +172,4 @@ function explainFailure(
     default:
       return reason === 'timed out' ? t`The request timed out.` : t`There is no route to ${host}.`;
   }
-}
-
-/** Explains the failing arrows from the clients to services that run, where the failed requests entered at one faulty node. */
-export function entryText(problems: readonly Link[], isFaulty: (node: string) => boolean): string {
-  const entries = problems.flatMap((link) => {
-    const { failures, lastFailure } = worstPort(link).connection ?? {};
-    const node = failures?.find(({ at }) => at === lastFailure?.at)?.via;
-    return !link.from && link.to?.running && node && isFaulty(node) ? { node, name: withoutStack(link.to) } : [];
-  });
-  if (!entries[0]) return '';
-  const { node } = entries[0];
-  const [name, other] = entries.filter((one) => one.node === node).map((one) => one.name) as [string, ...string[]];
-  if (other) return t`${name} and ${other} run, but requests sent to ${node} failed.`;
-  return t`${name} runs, but requests sent to ${node} failed.`;
 }

@@ -16,12 +16,15 @@ export function FailureTestButton(): JSX.Element | null {
   return (
     <Button
       id={TEST_BUTTON_ID}
+      variant="quiet"
+      size="small"
       icon={FlaskConical}
+      aria-label={t`Failure test`}
       aria-expanded={isOpen}
       tooltip={t`Fail each node and each service in copies of the cluster, and see what survives.`}
       onClick={openFailureTest}
     >
-      {t`Failure test`}
+      <span className="@max-2xl:hidden">{t`Failure test`}</span>
     </Button>
   );
 }

@@ -6,12 +6,10 @@ import { sendAndFollow, useCanFollow } from '../../actions/follow-request.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
-import { isFollowing } from '../../state/followed.ts';
 import { type Entrance, hostFor } from './entrances.ts';
 
 export function FollowButtons({ entrances }: { entrances: readonly Entrance[] }): JSX.Element | null {
   const canFollow = useCanFollow();
-  const variant = useCluster(isFollowing) ? 'default' : 'inviting';
   const votesCast = useRef(0);
   const isSending = useRef(false);
   const send = async (entrance: Entrance): Promise<void> => {
@@ -34,18 +32,19 @@ export function FollowButtons({ entrances }: { entrances: readonly Entrance[] })
   });
   const label = main ? t`Other requests` : t`Follow a request`;
   return (
-    <div data-control="send" className="flex flex-none gap-1.5">
+    <div data-control="send" className="flex flex-none">
       {main && (
-        <Button variant={variant} icon={main.takesVotes ? Vote : Route} onClick={() => void send(main)}>
+        <Button variant="quiet" size="small" icon={main.takesVotes ? Vote : Route} onClick={() => void send(main)}>
           {main.takesVotes ? t({ message: 'Cast a vote', context: 'button' }) : t`Follow a request`}
         </Button>
       )}
       {entrances.length > 1 && (
         <Menu
-          variant={main ? 'default' : variant}
+          variant="quiet"
+          size="small"
           icon={Route}
           className={main ? '@max-2xl:gap-0' : ''}
-          placement="top start"
+          placement="bottom end"
           aria-label={label}
           sections={[{ title: t`Send a request and follow it`, items }]}
         >

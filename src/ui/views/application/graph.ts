@@ -1,34 +1,34 @@
 /** Reduces the diagram to what decides its layout, so that counts and statuses can change without moving anything. */
 import { t } from '@lingui/core/macro';
+import type { Measure } from '../canvas/geometry.ts';
 import { withoutStack } from '../canvas/short-names.ts';
-import { plainWidths, workloadWidths } from './box-sizes.ts';
+import { SMALL_TYPE } from '../parts/sizes.ts';
+import { monoWidth, plainWidths, workloadWidths } from './box-sizes.ts';
 import { type Box, type Diagram, type Group, isInferred, type Link, needsMarks } from './diagram.ts';
-import { type Font, textWidth } from './fit-text.ts';
 import type { GraphBox, GraphGroup } from './layout/types.ts';
 import { lineLegendWidth } from './line-legend.tsx';
 import { textsOf } from './plain-box.tsx';
 import { toggleWidth } from './stack-toggle.tsx';
 
-export const NAME_FONT: Font = { size: 14, style: 'bold' };
-export const DETAIL_FONT: Font = { size: 12, style: 'mono' };
-const LABEL_PADDING = 8;
+const LABEL_PADDING = 6;
 
 /** `collapsed`: the ids of the groups that show only their title. Null if groups cannot be collapsed. */
-export function graphOf(diagram: Diagram, collapsed: ReadonlySet<string> | null): GraphGroup[] {
+export function graphOf(diagram: Diagram, collapsed: ReadonlySet<string> | null, measure: Measure): GraphGroup[] {
+  const widthOf = (name: string): number => Math.ceil(measure(name, SMALL_TYPE, 700));
   const hasMarks = needsMarks(diagram);
   return diagram.groups.map((group) => {
     const title = titleOf(group, diagram);
-    const titleWidth = title ? textWidth(title, NAME_FONT) + (collapsed ? toggleWidth(group) : 0) : 0;
+    const titleWidth = title ? widthOf(title) + (collapsed ? toggleWidth(group, measure) : 0) : 0;
     if (collapsed?.has(group.id)) return { id: group.id, titleWidth, boxes: [], arrows: [], networkWidths: {} };
-    const boxes = [...group.boxes.values()].map((box) => graphBox(box, group, hasMarks));
+    const boxes = [...group.boxes.values()].map((box) => graphBox(box, group, hasMarks, measure));
     const names = [...diagram.networks.values()]
       .filter(({ id }) => boxes.some(({ networks }) => networks.includes(id)))
-      .map(({ id, name }) => [id, textWidth(withoutStack({ name, stack: group.stack }), NAME_FONT)] as const);
+      .map(({ id, name }) => [id, widthOf(withoutStack({ name, stack: group.stack }))] as const);
     const arrows = [...group.links.values()].map((link) => ({
       id: link.id,
       from: link.fromBox,
       to: link.toBox,
-      labelWidth: Math.max(32, textWidth(portsText(link), DETAIL_FONT) + LABEL_PADDING),
+      labelWidth: Math.max(32, monoWidth(portsText(link)) + LABEL_PADDING),
     }));
     return {
       id: group.id,
@@ -36,7 +36,7 @@ export function graphOf(diagram: Diagram, collapsed: ReadonlySet<string> | null)
       boxes,
       arrows,
       networkWidths: Object.fromEntries(names),
-      ...([...group.links.values()].some(isInferred) && { lineLegendWidth: lineLegendWidth() }),
+      ...([...group.links.values()].some(isInferred) && { lineLegendWidth: lineLegendWidth(measure) }),
     };
   });
 }
@@ -52,7 +52,7 @@ export function portsText({ ports }: Link): string {
   return `${first === 0 ? 'ping' : `:${first}`}${others.length > 0 ? `+${others.length}` : ''}`;
 }
 
-function graphBox(box: Box, group: Group, hasMarks: boolean): GraphBox {
+function graphBox(box: Box, group: Group, hasMarks: boolean, measure: Measure): GraphBox {
   const { id } = box;
   if (box.kind === 'workload') {
     const { networks, mounts } = box.workload;
@@ -62,11 +62,17 @@ function graphBox(box: Box, group: Group, hasMarks: boolean): GraphBox {
       networks,
       hasVolume: mounts.length > 0,
       isNarrow: false,
-      ...workloadWidths(box.workload, hasMarks),
+      ...workloadWidths(box.workload, hasMarks, measure),
     };
   }
   const isNarrow = box.kind === 'clients';
-  const plain = { id, networks: [], hasVolume: false, isNarrow, ...plainWidths(textsOf(box, group)[0], isNarrow) };
+  const plain = {
+    id,
+    networks: [],
+    hasVolume: false,
+    isNarrow,
+    ...plainWidths(textsOf(box, group)[0], isNarrow, measure),
+  };
   switch (box.kind) {
     case 'vacancy':
       return { ...plain, role: 'outsider', networks: [box.network], markedWidths: null };

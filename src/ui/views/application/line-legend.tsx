@@ -1,7 +1,8 @@
 /** Tells the two kinds of arrow apart, in the legend of a group that has inferred ones. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { textWidth } from './fit-text.ts';
+import type { Measure } from '../canvas/geometry.ts';
+import { SMALL_TYPE } from '../parts/sizes.ts';
 import type { Rect } from './layout/types.ts';
 import { rectStyle } from './rect-style.ts';
 
@@ -15,8 +16,8 @@ const entries = (): { text: string; dash?: string }[] => [
   { text: t`inferred from the file`, dash: INFERRED_DASH },
 ];
 
-export const lineLegendWidth = (): number =>
-  entries().reduce((sum, { text }) => sum + SAMPLE_WIDTH + SAMPLE_GAPS + textWidth(text, { size: 13 }), 0);
+export const lineLegendWidth = (measure: Measure): number =>
+  entries().reduce((sum, { text }) => sum + SAMPLE_WIDTH + SAMPLE_GAPS + Math.ceil(measure(text, SMALL_TYPE, 400)), 0);
 
 export function LineLegend({ rect }: { rect: Rect }): JSX.Element {
   return (

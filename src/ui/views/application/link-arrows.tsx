@@ -1,23 +1,23 @@
 /** The arrows of one group: their lines, their port labels, and the numbers of the latest request. */
 import { t } from '@lingui/core/macro';
-import { MonitorSmartphone, X } from 'lucide-react';
-import type { JSX } from 'react';
+import { MonitorSmartphone } from 'lucide-react';
+import { Fragment, type JSX } from 'react';
 import type { RequestHop } from '../../../protocol/connection-view.ts';
-import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Followed } from '../../state/followed.ts';
-import { carries, type Group, isInferred, type Link, worstPort } from './diagram.ts';
+import { pathOf } from '../canvas/geometry.ts';
+import { jagged } from '../canvas/jagged.ts';
+import { ArrowLabel } from './arrow-label.tsx';
+import { ArrowLine, type Stroke } from './arrow-line.tsx';
+import { carries, type Group, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
-import { portsText } from './graph.ts';
-import { LABEL_HEIGHT } from './layout/metrics.ts';
-import type { PlacedArrow, PlacedGroup, Point, Rect } from './layout/types.ts';
-import { headPath, linePath, middleOf } from './line-geometry.ts';
-import { INFERRED_DASH } from './line-legend.tsx';
+import type { PlacedArrow, PlacedGroup, Point } from './layout/types.ts';
+import { middleOf } from './line-geometry.ts';
 import { byStatus, isProblem, type LinkStatus } from './link-status.ts';
-import { isSevered, recededLinks } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
 import type { TestMark } from './test-marks.ts';
+import type { WorkloadInfo } from './workloads.ts';
 
 export interface Emphasis {
   readonly followed: Followed | null;
@@ -26,10 +26,10 @@ export interface Emphasis {
   /** The link that the user has picked. */
   readonly active: Link | undefined;
   readonly testMarks: ReadonlyMap<string, TestMark>;
-  onPick(link: Link): void;
+  onPick(link: Link | null): void;
 }
 
-const strokes: Record<LinkStatus, { colour: string; width: number; dash?: string }> = {
+const strokes: Record<LinkStatus, Stroke> = {
   failing: { colour: 'var(--danger)', width: 3 },
   flaky: { colour: 'var(--danger)', width: 2 },
   waiting: { colour: 'var(--t2)', width: 2, dash: '2 4' },
@@ -40,21 +40,23 @@ const strokes: Record<LinkStatus, { colour: string; width: number; dash?: string
   off: { colour: 'var(--line2)', width: 1.5 },
 };
 
-const SEVERED = { colour: 'var(--danger)', width: 1.5, dash: '3 5' } as const;
+const SEVERED: Stroke = { colour: 'var(--danger)', width: 1.5, dash: '3 5' };
 
 /** The width of the strip along a line that takes its clicks. */
 const HIT_WIDTH = 12;
 /** A straight arrow of this length can say which network it takes. */
 const ROUTE_NOTE_WIDTH = 140;
 
+const hasDied = (end: WorkloadInfo | null): boolean =>
+  end?.running === 0 && end.tiles.some(({ look }) => look === 'failed');
+
 export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis: Emphasis }): JSX.Element {
   const { group, placed, emphasis } = props;
   const { active, testMarks, trail } = emphasis;
-  const receded = recededLinks(group);
   const arrows = placed.arrows.map((arrow) => {
     const link = group.links.get(arrow.id)!;
-    const steps = trail.flatMap(({ connection }, step) => (carries(link, connection) ? step : []));
-    return { arrow, link, steps, status: worstPort(link).status };
+    const step = trail.findLastIndex(({ connection }) => carries(link, connection));
+    return { arrow, link, step, status: worstPort(link).status };
   });
   return (
     <>
@@ -65,53 +67,47 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
         className="pointer-events-none absolute overflow-visible"
       >
         {arrows
-          .toSorted((a, b) => a.steps.length - b.steps.length || byStatus(b, a))
-          .map(({ arrow: { id, points }, link, steps, status }) => {
+          .toSorted((a, b) => a.step - b.step || byStatus(b, a))
+          .map(({ arrow, link, step, status }) => {
             // Its last call may have succeeded before the fault.
-            const isCut = (status === 'ok' || status === 'idle') && isSevered(link);
-            const stroke = isCut ? SEVERED : strokes[status];
-            const isFollowed = link === active || steps.length > 0;
+            const isCut =
+              (status === 'ok' || status === 'idle') && (link.isSplit || hasDied(link.from) || hasDied(link.to));
+            const usual = isCut ? SEVERED : strokes[status];
+            const isChosen = link === active || step >= 0;
             const isMarked = status !== 'off' && [link.from, link.to].every((end) => end && testMarks.has(end.name));
-            const isOfStory = receded.size > 0 && !receded.has(link) && !isProblem(status) && !isCut;
-            const resting = isMarked ? 'var(--danger)' : isOfStory && status === 'idle' ? 'var(--t2)' : stroke.colour;
-            const colour = isFollowed && !isProblem(status) ? 'var(--accent)' : resting;
-            const standsOut = link === active || isProblem(status);
-            const isFaint =
-              status === 'off' || ((trail.length > 0 || receded.has(link)) && steps.length === 0 && !standsOut);
+            const stroke = { colour: isMarked ? 'var(--danger)' : usual.colour, width: isChosen ? 3.5 : usual.width };
+            const isFaint = status === 'off' || (trail.length > 0 && !isChosen && !isProblem(status));
             // The dots take no pointer events, or they would catch the clicks on their arrow.
             const { headline } = explainLink(link);
             const hint = status === 'ok' || isProblem(status) ? t`${headline} Each dot is a request.` : headline;
-            const hasHead = status !== 'unused';
             return (
-              <g key={id} data-arrow={status} data-hint={hint} opacity={isFaint ? 0.35 : 1}>
-                <path
-                  d={linePath(points, hasHead)}
-                  fill="none"
-                  stroke={colour}
-                  strokeWidth={link === active ? 3.5 : stroke.width + Number(isOfStory)}
-                  strokeDasharray={isInferred(link) ? INFERRED_DASH : stroke.dash}
+              <g key={arrow.id} data-arrow={status} data-hint={hint} opacity={isFaint ? 0.35 : 1}>
+                <ArrowLine
+                  link={link}
+                  points={arrow.points}
+                  stroke={{ ...usual, ...stroke }}
+                  hasHead={status !== 'unused'}
                 />
                 {/* biome-ignore lint/a11y/noStaticElementInteractions: the arrow's label does the same for the keyboard. */}
                 <path
-                  d={linePath(points, false)}
+                  d={pathOf(arrow.points)}
                   fill="none"
                   strokeWidth={HIT_WIDTH}
                   pointerEvents="stroke"
                   className="cursor-pointer"
                   onClick={() => emphasis.onPick(link)}
                 />
-                {hasHead && <path d={headPath(points)} fill={colour} />}
+                {step < 0 && <Break arrow={arrow} link={link} />}
               </g>
             );
           })}
       </svg>
-      {arrows.map(({ arrow, link, steps, status }) =>
-        steps.length > 0 ? (
-          <StepNumber key={arrow.id} at={middleOf(arrow.points)} step={steps.at(-1)!} link={link} emphasis={emphasis} />
-        ) : (
-          <PortLabel key={arrow.id} arrow={arrow} link={link} status={status} emphasis={emphasis} />
-        ),
-      )}
+      {arrows.map(({ arrow, link, step }) => (
+        <Fragment key={arrow.id}>
+          {step < 0 && <IngressNote arrow={arrow} link={link} />}
+          <ArrowLabel arrow={arrow} link={link} step={step} emphasis={emphasis} />
+        </Fragment>
+      ))}
     </>
   );
 }
@@ -136,96 +132,40 @@ export function ClientSymbols({ placed }: { placed: PlacedGroup }): JSX.Element 
   );
 }
 
-function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; emphasis: Emphasis }): JSX.Element {
-  const { arrow, link, status, emphasis } = props;
-  const { headline, detail } = explainLink(link);
-  const ports = portsText(link);
-  const middle = middleOf(arrow.points);
-  const ingressColour = useCluster(({ theme }) => networkColour('ingress', theme));
-  const [start, end] = arrow.points as [Point, Point];
-  const isIngress = link.from === null && link.to?.ports.every(({ mode }) => mode === 'ingress');
-  const isLabelAbove = arrow.label !== null && arrow.label.y + arrow.label.height <= middle.y + 1;
-  const hasRoomForRoute = isIngress && arrow.points.length === 2 && end.x - start.x >= ROUTE_NOTE_WIDTH && isLabelAbove;
+/** A zigzag marks an arrow that a partition cuts, and a cross one that fails for another reason. */
+function Break({ arrow, link }: { arrow: PlacedArrow; link: Link }): JSX.Element | null {
+  const { status, connection } = worstPort(link);
   // The way to an overloaded service is not broken.
-  const isBroken = status === 'failing' && link.ports[0]!.connection?.lastFailure?.drop !== 'overloaded';
-  const isActive = link === emphasis.active;
-  // A label without a place of its own appears over its line while it is chosen or has the focus.
-  const width = ports.length * 8 + 8;
-  const rect = arrow.label ?? { x: middle.x - width / 2, y: middle.y - LABEL_HEIGHT / 2, width, height: LABEL_HEIGHT };
-  const unplaced = isActive ? 'z-2' : 'pointer-events-none z-2 not-focus-visible:opacity-0';
+  const isBroken = status === 'failing' && connection?.lastFailure?.drop !== 'overloaded';
+  if (!isBroken && !link.isSplit) return null;
+  const { x, y } = middleOf(arrow.points);
+  const isUpright = arrow.points.every((point) => point.x === x);
+  const across = [-32, 32].map((by) => (isUpright ? { x: x + by, y } : { x, y: y + by }));
   return (
-    <>
-      {isBroken && <Cross at={middle} label={arrow.label} />}
-      {hasRoomForRoute && (
-        <span
-          data-hint={t`Routing mesh: it takes a request from any node to a task`}
-          className="absolute -translate-x-1/2 text-small whitespace-nowrap"
-          style={{ left: middle.x, top: middle.y + 6, color: ingressColour }}
-        >
-          {t`via ingress`}
-        </span>
-      )}
-      <Tooltip content={`${headline} ${detail}`}>
-        <button
-          type="button"
-          data-status={status}
-          aria-label={`${ports} ${headline}`}
-          aria-pressed={isActive}
-          onClick={() => emphasis.onPick(link)}
-          className={`group absolute flex ${arrow.label ? 'z-1' : unplaced} ${isLabelAbove ? 'items-start' : 'items-center'}`}
-          style={rectStyle(rect)}
-        >
-          <span
-            className={`w-full rounded-full text-center font-mono text-caption leading-[18px] ${status === 'off' ? 'line-through' : ''} ${isProblem(status) ? 'bg-danger font-bold text-on-inverse' : 'bg-card text-t2 group-hover:bg-raise group-aria-pressed:bg-accent group-aria-pressed:text-on-inverse'}`}
-          >
-            {ports}
-          </span>
-        </button>
-      </Tooltip>
-    </>
-  );
-}
-
-/** Marks a failing arrow, unless its label lies on the same spot. */
-function Cross({ at, label }: { at: Point; label: Rect | null }): JSX.Element | null {
-  const isCovered =
-    label &&
-    Math.abs(label.y + label.height / 2 - at.y) < 8 &&
-    Math.abs(label.x + label.width / 2 - at.x) < label.width / 2 + 7;
-  if (isCovered) return null;
-  return (
-    <X
-      data-hint={t`These calls fail`}
-      size={14}
-      strokeWidth={4}
-      aria-hidden="true"
-      className="absolute text-danger"
-      style={{ left: at.x - 7, top: at.y - 7 }}
+    <path
+      data-break={link.isSplit ? 'partition' : 'failure'}
+      d={link.isSplit ? pathOf(jagged(across)) : `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`}
+      fill="none"
+      stroke="var(--danger)"
+      strokeWidth={2.5}
     />
   );
 }
 
-/** An arrow that the request took several times shows the last of these steps. */
-function StepNumber(props: { at: Point; step: number; link: Link; emphasis: Emphasis }): JSX.Element {
-  const { at, step, link, emphasis } = props;
-  const number = step + 1;
-  const hasFailed = emphasis.trail[step]!.outcome?.ok === false;
+function IngressNote({ arrow: { points, label }, link }: { arrow: PlacedArrow; link: Link }): JSX.Element | null {
+  const color = useCluster(({ theme }) => networkColour('ingress', theme));
+  const [start, end] = points as [Point, Point];
+  const { x, y } = middleOf(points);
+  const isIngress = link.from === null && link.to?.ports.every(({ mode }) => mode === 'ingress');
+  const isLabelAbove = label !== null && label.y + label.height <= y + 1;
+  if (!isIngress || !isLabelAbove || points.length > 2 || end.x - start.x < ROUTE_NOTE_WIDTH) return null;
   return (
-    <button
-      type="button"
-      aria-label={t`Step ${number}`}
-      data-hint={t`Step ${number} of the request`}
-      aria-pressed={link === emphasis.active}
-      onClick={() => emphasis.onPick(link)}
-      className={`absolute z-1 rounded-full text-small leading-none font-bold text-on-inverse ${hasFailed ? 'bg-danger' : 'bg-accent'}`}
-      style={rectStyle({
-        x: at.x - LABEL_HEIGHT / 2,
-        y: at.y - LABEL_HEIGHT / 2,
-        width: LABEL_HEIGHT,
-        height: LABEL_HEIGHT,
-      })}
+    <span
+      data-hint={t`Routing mesh: it takes a request from any node to a task`}
+      className="absolute -translate-x-1/2 whitespace-nowrap"
+      style={{ left: x, top: y + 6, color }}
     >
-      {number}
-    </button>
+      {t`via ingress`}
+    </span>
   );
 }

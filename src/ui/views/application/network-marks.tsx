@@ -3,7 +3,6 @@ import type { JSX } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { marksWidth } from './box-sizes.ts';
 import { MARK_PITCH } from './layout/metrics.ts';
 import type { NetworkInfo } from './workloads.ts';
 
@@ -25,18 +24,18 @@ export function NetworkMark({ network: { position } }: { network: NetworkInfo })
   );
 }
 
-/** `owner`: the object of the box, which the pointer is on again when it leaves a mark. */
+/** `owner` is the object of the box, which the pointer is on again when it leaves a mark. */
 export function NetworkMarks({ networks, owner }: { networks: readonly NetworkInfo[]; owner: ObjectRef }): JSX.Element {
   const { setHover } = useCluster.getState();
   return (
-    <span className="flex flex-none justify-center self-stretch" style={{ width: marksWidth(networks.length) }}>
+    <span className="flex flex-none self-stretch">
       {networks.map((network) => (
         <span
           key={network.id}
-          data-mark={network.name}
-          className="flex items-center"
           onPointerEnter={() => setHover(`network:${network.id}`)}
           onPointerLeave={() => setHover(owner)}
+          data-mark={network.name}
+          className="flex items-center"
         >
           <NetworkMark network={network} />
         </span>

@@ -10,18 +10,14 @@ import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { useFilter } from '../../state/filter.ts';
-import { SurvivingContainers } from './surviving-containers.tsx';
 
 export function NoServices({ isFiltered }: { isFiltered: boolean }): JSX.Element {
   const hasScenarios = useCapability('scenarios');
   const hasLesson = useHasLesson();
   const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
-  if (isUnlisted)
+  if (isUnlisted && !isFiltered)
     return (
-      <div className="m-auto grid max-h-full gap-5 overflow-y-auto px-6 text-center">
-        <p className="text-t2">{t`No manager is running, so the services cannot be listed.`}</p>
-        <SurvivingContainers />
-      </div>
+      <p className="m-auto px-6 text-center text-t2">{t`No manager is running, so the services cannot be listed.`}</p>
     );
   return (
     <div className="grid flex-1 place-content-center justify-items-center gap-2 px-6 text-center">

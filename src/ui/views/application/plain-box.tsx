@@ -7,9 +7,7 @@ import type { Place } from '../../../protocol/request-story.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { useIsVisited } from '../canvas/visitors/use-visitors.ts';
-import { looks, PLAIN_PADDING } from './box-sizes.ts';
 import { type Box, type Group, worstPort } from './diagram.ts';
-import { fitText } from './fit-text.ts';
 import type { Density, Rect } from './layout/types.ts';
 import type { Prominence } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
@@ -31,29 +29,25 @@ interface Line {
 }
 
 export function PlainBox({ box, group, rect, density, prominence, caller }: Props): JSX.Element {
-  const look = looks[density];
   const [name, usual] = textsOf(box, group);
   const lines = caller && box.kind === 'clients' ? callerLines(caller) : usual;
   const stack = group.stack ?? '';
   const isVisited = useIsVisited(stack) && box.kind === 'clients' && !caller;
-  const width = rect.width - PLAIN_PADDING;
   const frame =
     box.kind === 'clients' ? 'bg-card' : box.kind === 'vacancy' ? 'border-transparent' : 'border-dashed bg-stage';
   const props = {
     'data-hint': hintOf(box),
     'data-prominence': prominence,
-    className: `absolute flex flex-col items-center justify-center rounded-card border border-node-edge leading-snug whitespace-nowrap ${frame} ring-accent data-[prominence=active]:ring-3 data-[prominence=receded]:text-t2`,
-    style: { ...rectStyle(rect), fontSize: look.text },
+    className: `absolute flex flex-col items-center justify-center rounded-card border border-node-edge text-center leading-[15px] wrap-anywhere ${frame} ring-t1 data-[prominence=active]:ring-3 data-[prominence=receded]:text-t2`,
+    style: rectStyle(rect),
   };
   const content = (
     <>
-      {box.kind === 'clients' && look.nodeLines > 1 && (
-        <MonitorSmartphone size={look.name + 4} aria-hidden="true" className="flex-none text-t2" />
-      )}
-      {name && <b style={{ fontSize: look.name }}>{fitText(name, width, { size: look.name, style: 'bold' })}</b>}
-      {(name ? lines.slice(Math.max(0, lines.length - look.nodeLines)) : lines).map(({ text, isBad }) => (
+      {box.kind === 'clients' && density === 'large' && <MonitorSmartphone aria-hidden="true" className="text-t2" />}
+      {name && <b>{name}</b>}
+      {(name && density === 'tiny' ? [] : lines).map(({ text, isBad }) => (
         <span key={text} className={isBad ? 'text-danger' : 'text-t2'}>
-          {fitText(text, width, { size: look.text })}
+          {text}
         </span>
       ))}
     </>
@@ -63,14 +57,14 @@ export function PlainBox({ box, group, rect, density, prominence, caller }: Prop
       {content}
     </button>
   ) : (
-    <div {...props}>{isVisited ? <VisitedClients stack={stack} density={density} width={width} /> : content}</div>
+    <div {...props}>{isVisited ? <VisitedClients stack={stack} density={density} /> : content}</div>
   );
 }
 
 /** The clients' status is about another request. A shell is named by its node, as on the packet. */
 const callerLines = (caller: Place): Line[] => (caller.is === 'node' ? [{ text: caller.machine }] : []);
 
-/** Returns the name and the lines below it. If there is room for one line only, it is the last. */
+/** Returns the name and the lines below it. */
 export function textsOf(box: Props['box'], { links, stack }: Group): [string, Line[]] {
   switch (box.kind) {
     case 'clients': {

@@ -2,8 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import type { JSX } from 'react';
+import type { Measure } from '../canvas/geometry.ts';
+import { SMALL_TYPE } from '../parts/sizes.ts';
 import { type Group, membersOf } from './diagram.ts';
-import { textWidth } from './fit-text.ts';
 import type { Collapsing } from './use-collapsing.ts';
 
 /** The chevron, the gaps and the summary's padding. */
@@ -15,7 +16,7 @@ export function StackToggle(props: { group: Group; collapsing: Collapsing; child
   const Chevron = isCollapsed ? ChevronRight : ChevronDown;
   const members = membersOf(group);
   const complete = members.filter(
-    ({ isShort, running, replicas }) => !isShort && (running > 0 || (replicas?.count ?? 0) > 0),
+    ({ replicas }) => !replicas || (replicas.count >= replicas.desired && !replicas.isFailing),
   ).length;
   return (
     <button
@@ -27,7 +28,7 @@ export function StackToggle(props: { group: Group; collapsing: Collapsing; child
       <Chevron size={16} aria-hidden="true" className="flex-none" />
       {children}{' '}
       <span
-        className={`rounded-sm px-1 text-caption ${members.some(({ isShort }) => isShort) ? 'bg-danger text-on-inverse' : 'font-normal text-t2'}`}
+        className={`rounded-sm px-1 ${members.some(({ replicas }) => replicas?.isFailing) ? 'bg-danger text-on-inverse' : 'font-normal text-t2'}`}
       >
         {summaryOf(complete, members.length)}
       </span>
@@ -36,9 +37,9 @@ export function StackToggle(props: { group: Group; collapsing: Collapsing; child
 }
 
 /** Returns the width that the toggle needs besides the title. It does not depend on the state of the services. */
-export function toggleWidth(group: Group): number {
+export function toggleWidth(group: Group, measure: Measure): number {
   const total = membersOf(group).length;
-  return DECORATION_WIDTH + textWidth(summaryOf(total, total).replace(/\d/g, '0'), { size: 12, style: 'bold' });
+  return DECORATION_WIDTH + Math.ceil(measure(summaryOf(total, total), SMALL_TYPE, 700));
 }
 
 const summaryOf = (complete: number, total: number): string => t`${complete} of ${total} services up`;

@@ -1,14 +1,14 @@
 /** Reads the services, standalone containers and networks of a snapshot in the form that the diagram needs. */
+import { t } from '@lingui/core/macro';
+import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
-import { heldText } from '../../state/held-data.ts';
-import { machineNamed, taskWithId } from '../../state/rows.ts';
-import { hostsRunning, taskCounts } from '../../state/running-count.ts';
-import { missingTasks, type ServiceStatus, statusIn } from '../../state/service-status.ts';
-import { subjectServices } from '../canvas/story-tasks.ts';
-import { type TaskNews, taskNews } from './task-news.ts';
+import { machineNamed } from '../../state/rows.ts';
+import { hostsRunning } from '../../state/running-count.ts';
+import { type ServiceStatus, statusIn } from '../../state/service-status.ts';
+import { type HostedTile, tilesByWorkload } from './hosted-tiles.ts';
 
 /** A service or a standalone container. */
 export interface WorkloadInfo {
@@ -19,12 +19,7 @@ export interface WorkloadInfo {
   readonly hueIndex: number;
   /** Containers that really run; after a failure the managers may still count more. */
   readonly running: number;
-  /** Tasks that should run are missing or unconfirmed. */
-  readonly isShort: boolean;
-  /** Replaces the list of nodes: tasks are missing, out of contact or completed. May be empty. */
-  readonly note: string;
-  /** Set if the current story is about it. */
-  readonly news?: readonly TaskNews[] | undefined;
+  readonly tiles: readonly HostedTile[];
   /** Null for a standalone container. */
   readonly replicas: (ServiceStatus & { readonly desired: number }) | null;
   /** Names of the nodes that are known to run it. */
@@ -33,10 +28,6 @@ export interface WorkloadInfo {
   readonly networks: readonly string[];
   /** Its name and its aliases in lower case, as other containers may dial it. */
   readonly dnsNames: readonly string[];
-  /** The data in each of its containers, such as `41 rows`. May be empty. */
-  readonly held: string;
-  /** Its requests take CPU time. */
-  readonly hasCost?: boolean;
   /** Volumes and bind mounts. */
   readonly mounts: NonNullable<ServiceView['mounts']>;
   readonly ports: EndpointView['ports'];
@@ -51,49 +42,44 @@ export interface NetworkInfo {
   readonly position: number;
 }
 
-/** Returns the swarm's networks except ingress, then the user-defined bridges of standalone containers. */
+/** Returns the swarm's networks except ingress, then those that only containers know, such as user-defined bridges. */
 export function networksOf({ networks = [], network }: Snapshot): Map<string, NetworkInfo> {
   const found = new Map<string, NetworkInfo>();
   const add = (id: string, name: string, subnet: string, stack: string | null): void => {
     if (!found.has(id)) found.set(id, { id, name, subnet, stack, position: found.size });
   };
   for (const { id, name, subnet, stack, ingress } of networks) if (!ingress) add(id, name, subnet, stack);
-  for (const { interfaces } of network?.endpoints.filter(isStandalone) ?? [])
+  for (const { interfaces } of network?.endpoints ?? [])
     for (const { kind, network: id, networkName } of interfaces)
-      if (kind === 'bridge' && networkName !== 'bridge') add(id, networkName, '', null);
+      if (
+        kind === 'bridge'
+          ? networkName !== 'bridge'
+          : kind === 'overlay' && networks.length === 0 && networkName !== 'ingress'
+      )
+        add(id, networkName, '', null);
   return found;
 }
 
 export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, NetworkInfo>): WorkloadInfo[] {
   const known = (ids: readonly string[]): string[] => [...new Set(ids)].filter((id) => networks.has(id));
-  const held = heldByService(snapshot);
-  const costly = new Set(snapshot.taskLoads?.map(({ service, container }) => service ?? container));
-  const subjects = subjectServices(snapshot);
+  const tilesOf = tilesByWorkload(snapshot);
   const services = snapshot.services.map((service): WorkloadInfo => {
     const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
-    const counts = taskCounts(snapshot, service);
-    const { running, old, unconfirmed, finished } = counts;
-    const status = statusIn(snapshot, service);
-    const isJob = completed !== undefined;
-    const isShort = !isJob && (missingTasks(service, counts) > 0 || unconfirmed > 0);
-    const hasNote =
-      !isJob && ((isShort && (running < service.running || old + unconfirmed > 0)) || (finished > 0 && running === 0));
+    const tiles = tilesOf.get(id) ?? [];
+    const drawn = tiles.filter(({ look }) => look === 'running' || look === 'stranded').length;
+    const status = hasNoRunningManager(snapshot) ? unlistedStatus(service, drawn) : statusIn(snapshot, service);
     return {
       ref: `service:${id}`,
       name,
       stack: service.stack ?? null,
       image,
       hueIndex,
-      running: running + old,
-      isShort,
-      note: hasNote ? status.note : '',
-      news: subjects.includes(id) || (old > 0 && isShort) ? taskNews(snapshot, id) : undefined,
+      running: Math.max(drawn, completed === undefined ? status.count : 0),
+      tiles,
       replicas: { ...status, desired },
       nodes: hostsRunning(snapshot, service),
       networks: known(attached.map((network) => network.id)),
       dnsNames: [name, ...attached.flatMap(({ aliases }) => aliases)].map((one) => one.toLowerCase()),
-      held: held.get(id)?.join(', ') ?? '',
-      hasCost: costly.has(id),
       mounts: mounts.filter(({ type }) => type === 'volume' || type === 'bind'),
       ports: ports.filter(({ published }) => published > 0),
     };
@@ -112,14 +98,11 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
         image: container.image,
         hueIndex: NO_SERVICE,
         running: 1,
-        isShort: false,
-        note: '',
+        tiles: tilesOf.get(id) ?? [],
         replicas: null,
         nodes: [machine.name],
         networks: known(interfaces.map(({ network }) => network)),
         dnsNames: [name, container.compose?.service ?? name].map((one) => one.toLowerCase()),
-        held: container.holds ? heldText(container.holds) : '',
-        hasCost: costly.has(id),
         mounts: volumes.map((volume) => ({ type: 'volume', source: volume.name, target: '' })),
         ports,
       },
@@ -128,15 +111,16 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
   return [...services, ...containers];
 }
 
-/** Replicas do not share their data, so their counts are not added up. */
-function heldByService(snapshot: Snapshot): Map<string, string[]> {
-  const held = new Map<string, string[]>();
-  for (const { power, containers } of snapshot.machines)
-    for (const { holds, taskId } of power ? containers : []) {
-      const service = holds && taskWithId(snapshot, taskId)?.serviceId;
-      if (service) held.set(service, [...(held.get(service) ?? []), heldText(holds)]);
-    }
-  return held;
+/** Without a manager, nobody knows how many tasks should run. A service fails if it has lost all that it had. */
+function unlistedStatus(service: ServiceView, running: number): ServiceStatus {
+  const summary = t`${running} running`;
+  return {
+    count: running,
+    figure: String(running),
+    note: running > 0 ? '' : t`No running task`,
+    summary,
+    isFailing: running === 0 && service.running > 0,
+  };
 }
 
 const isStandalone = ({ service }: EndpointView): boolean => service === null;

@@ -37,8 +37,6 @@ const variants: readonly Variant[] = [
   { density: 'tiny', packing: 'rows', usesStubs: true, separatesLabels: true },
   { density: 'tiny', packing: 'flow', usesStubs: true, separatesLabels: true },
   { density: 'tiny', packing: 'flow', usesStubs: true, separatesLabels: false },
-  // With the marks below the names, boxes are narrower, which can save a long path from scrolling sideways.
-  { density: 'compact', packing: 'flow', usesStubs: true, separatesLabels: false },
 ];
 
 const BOX_GAP = 12;

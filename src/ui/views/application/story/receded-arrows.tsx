@@ -1,10 +1,9 @@
 /** The arrows of one group behind a followed request. They have no labels or statuses, which are about other requests. */
 import type { JSX } from 'react';
 import type { Followed } from '../../../state/followed.ts';
-import { type DrawnCall, type Group, isInferred } from '../diagram.ts';
+import { ArrowLine } from '../arrow-line.tsx';
+import type { DrawnCall, Group } from '../diagram.ts';
 import type { PlacedGroup } from '../layout/types.ts';
-import { headPath, linePath } from '../line-geometry.ts';
-import { INFERRED_DASH } from '../line-legend.tsx';
 import { isReturning } from '../story-calls.ts';
 import { wholeLine } from './step-line.ts';
 
@@ -21,7 +20,7 @@ export function RecededArrows({ group, placed, followed: { story, step, index },
       aria-hidden="true"
       width={placed.width}
       height={placed.height}
-      className="pointer-events-none absolute overflow-visible text-line2"
+      className="pointer-events-none absolute overflow-visible"
     >
       {placed.arrows.map((arrow) => {
         const [id, points] = [arrow.id, wholeLine(arrow)];
@@ -35,14 +34,7 @@ export function RecededArrows({ group, placed, followed: { story, step, index },
         const hasHead = last < 0 || !isReturning(story.steps[last]!, calls[last]!.exchange);
         return (
           <g key={id} data-arrow="receded" opacity={isCurrent ? 1 : 0.6}>
-            <path
-              d={linePath(points, hasHead)}
-              fill="none"
-              stroke="currentColor"
-              strokeWidth={1.5}
-              strokeDasharray={isInferred(link) ? INFERRED_DASH : undefined}
-            />
-            {hasHead && <path d={headPath(points)} fill="currentColor" />}
+            <ArrowLine link={link} points={points} stroke={{ colour: 'var(--line2)', width: 1.5 }} hasHead={hasHead} />
           </g>
         );
       })}

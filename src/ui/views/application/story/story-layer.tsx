@@ -6,9 +6,9 @@ import type { Box } from '../../../state/geometry.ts';
 import { useElementSize } from '../../canvas/element-size.ts';
 import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
 import RequestLayer from '../../canvas/request/request-layer.tsx';
+import { monoWidth } from '../box-sizes.ts';
 import type { Diagram } from '../diagram.ts';
-import { textWidth } from '../fit-text.ts';
-import { NAME_FONT } from '../graph.ts';
+import { LABEL_HEIGHT } from '../layout/metrics.ts';
 import { between, type Layout, moved, type PlacedGroup, type Point, type Rect } from '../layout/types.ts';
 import { stepLine, wholeLine } from './step-line.ts';
 import { useInSight } from './use-in-sight.ts';
@@ -88,9 +88,10 @@ function shortArrows({ arrows }: PlacedGroup, { calls }: Diagram): Rect[] {
 }
 
 function networkNames({ legend, areas }: PlacedGroup, { networks }: Diagram): { name: string; rect: Rect }[] {
-  if (legend) return legend.map(({ network, rect }) => ({ name: networks.get(network)!.name, rect }));
-  return areas.map(({ network, label }) => {
+  const names = legend ?? areas.map(({ network, label }) => ({ network, rect: label }));
+  return names.map(({ network, rect }) => {
     const { name, subnet } = networks.get(network)!;
-    return { name, rect: { ...label, width: Math.min(label.width, textWidth(`${name} ${subnet}`, NAME_FONT)) } };
+    const width = Math.min(rect.width, monoWidth(`${name} ${subnet}`));
+    return { name, rect: { ...rect, width, y: rect.y + rect.height - LABEL_HEIGHT, height: LABEL_HEIGHT } };
   });
 }

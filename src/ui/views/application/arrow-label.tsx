@@ -1,0 +1,71 @@
+/** The button on an arrow. It shows the ports, or a step of the latest request, and opens the arrow's explanation. */
+import { t } from '@lingui/core/macro';
+import { type JSX, useState } from 'react';
+import { AnchoredPopover } from '../../components/popover.tsx';
+import { Tooltip } from '../../components/tooltip.tsx';
+import { monoWidth } from './box-sizes.ts';
+import { type Link, worstPort } from './diagram.ts';
+import { explainLink } from './explain-link.ts';
+import { portsText } from './graph.ts';
+import { InferredSwitch } from './inferred-switch.tsx';
+import { LABEL_HEIGHT } from './layout/metrics.ts';
+import type { PlacedArrow, Rect } from './layout/types.ts';
+import { middleOf } from './line-geometry.ts';
+import type { Emphasis } from './link-arrows.tsx';
+import { isProblem } from './link-status.ts';
+import { rectStyle } from './rect-style.ts';
+
+interface Props {
+  arrow: PlacedArrow;
+  link: Link;
+  /** The last step of the numbered request that took this arrow, or -1. */
+  step: number;
+  emphasis: Emphasis;
+}
+
+export function ArrowLabel({ arrow, link, step, emphasis }: Props): JSX.Element {
+  const [button, setButton] = useState<HTMLElement | null>(null);
+  const { headline, detail } = explainLink(link);
+  const { status } = worstPort(link);
+  const [hop, number, ports] = [emphasis.trail[step], step + 1, portsText(link)];
+  const isActive = link === emphasis.active;
+  const { x, y } = middleOf(arrow.points);
+  const onLine = (width: number): Rect => ({ x: x - width / 2, y: y - LABEL_HEIGHT / 2, width, height: LABEL_HEIGHT });
+  const rect = hop ? onLine(LABEL_HEIGHT) : (arrow.label ?? onLine(monoWidth(ports) + 8));
+  // A label without a place of its own appears over its line while it is chosen or has the focus.
+  const isHidden = !hop && !arrow.label && !isActive;
+  const isBad = hop ? hop.outcome?.ok === false : isProblem(status);
+  const usual = hop || isActive ? 'bg-inverse font-bold text-on-inverse' : 'bg-card text-t2 group-hover:bg-raise';
+  return (
+    <>
+      <Tooltip content={`${headline} ${detail}`}>
+        <button
+          ref={setButton}
+          type="button"
+          data-status={status}
+          aria-label={hop ? t`Step ${number}` : `${ports} ${headline}`}
+          aria-haspopup="dialog"
+          aria-expanded={isActive}
+          onClick={() => emphasis.onPick(link)}
+          className={`group absolute z-1 flex ${isHidden ? 'pointer-events-none not-focus-visible:opacity-0' : ''} ${rect.y + rect.height <= y + 1 ? 'items-start' : 'items-center'}`}
+          style={rectStyle(rect)}
+        >
+          <span
+            className={`w-full rounded-full text-center font-mono ${hop ? 'leading-6' : 'leading-[18px]'} ${status === 'off' ? 'line-through' : ''} ${isBad ? 'bg-danger font-bold text-on-inverse' : usual}`}
+          >
+            {hop ? number : ports}
+          </span>
+        </button>
+      </Tooltip>
+      {isActive && button && (
+        <AnchoredPopover anchor={button} title={headline} placement="bottom" onClose={() => emphasis.onPick(null)}>
+          <div className="grid max-w-80 justify-items-start gap-1 text-small">
+            <b>{headline}</b>
+            <p className="wrap-anywhere text-t2">{detail}</p>
+            <InferredSwitch link={link} />
+          </div>
+        </AnchoredPopover>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,31 @@
+/** The line of an arrow, with its head. */
+import type { JSX } from 'react';
+import { lengthOf, type Polyline, pathOf, pointAlong, roundedPathOf, withArrowhead } from '../canvas/geometry.ts';
+import { isInferred, type Link } from './diagram.ts';
+import { INFERRED_DASH } from './line-legend.tsx';
+
+export interface Stroke {
+  readonly colour: string;
+  readonly width: number;
+  readonly dash?: string;
+}
+
+/** The line ends inside its head, so that a wide line leaves the tip sharp. */
+const INSIDE_HEAD = 6;
+
+export function ArrowLine(props: { link: Link; points: Polyline; stroke: Stroke; hasHead: boolean }): JSX.Element {
+  const { link, points, stroke, hasHead } = props;
+  const line = hasHead ? points.with(-1, pointAlong(points, lengthOf(points) - INSIDE_HEAD)) : points;
+  return (
+    <>
+      <path
+        d={roundedPathOf(line)}
+        fill="none"
+        stroke={stroke.colour}
+        strokeWidth={stroke.width}
+        strokeDasharray={isInferred(link) ? INFERRED_DASH : stroke.dash}
+      />
+      {hasHead && <path d={pathOf(withArrowhead(points).slice(-3))} fill={stroke.colour} />}
+    </>
+  );
+}
