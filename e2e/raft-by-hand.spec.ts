@@ -66,7 +66,8 @@ test('a message in flight is opened on the ring @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./?lens=raft&start=2+0');
   await page.evaluate(() => window.swarmscope.fault('link-quality', 'node1', 'node2', { delayMs: 200 }));
-  await press(page, 'Write an entry on node1');
+  await press(page, 'node1, Leader, term 2', 'Write an entry on node1');
+  await page.keyboard.press('Escape');
   await expect.poll(async () => (await swarm.snapshot()).lastWritten).toBe(1);
   await swarm.advance(0.1);
   await page.locator('[data-message="append"]').filter({ hasText: 'AppendEntries' }).click();
@@ -86,8 +87,9 @@ test("the view offers five managers with the paper's timing, on one scale @long"
   const timers = page.locator('[data-election-timer]');
   await expect(timers).toHaveText([/ms/, /ms/, /ms/, /ms/]);
   for (const timer of await timers.all()) {
-    const arc = await timer.locator('..').locator('[stroke-dasharray]').getAttribute('stroke-dasharray');
-    expect(Number.parseFloat(arc!) * 300).toBeCloseTo(Number.parseFloat(await timer.innerText()), 0);
+    const arc = await timer.locator('../..').locator('[stroke-dasharray]').getAttribute('stroke-dasharray');
+    const [steps, length] = arc!.split(' ').map(Number);
+    expect(Math.abs((steps! / length!) * 300 - Number.parseFloat(await timer.innerText()))).toBeLessThan(1.5);
   }
 });
 

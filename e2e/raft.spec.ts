@@ -9,10 +9,10 @@ test('killing the leader runs down the timers and shows the election as a sequen
   const { page } = swarm;
   await swarm.open('./?lens=raft');
   const status = page.locator('[data-raft-status]');
-  await expect(status).toContainText('node1 leads term 2');
+  await expect(status).toContainText('3 of 3 in contact');
   await page.getByRole('button', { name: 'Kill node1', exact: true }).click();
   await expect(page.getByRole('button', { name: 'node1, Powered off' })).toBeVisible();
-  await expect(status).toHaveText('No leader2 of 3 running, quorum is 2');
+  await expect(status).toHaveText('No leader: 2 of 3 running, quorum is 2');
 
   const secondsLeft = async () => Number.parseFloat(await page.locator('[data-election-timer]').first().innerText());
   const before = await secondsLeft();
@@ -21,7 +21,7 @@ test('killing the leader runs down the timers and shows the election as a sequen
 
   await swarm.advanceUntil('a new leader', ({ quorum }) => Boolean(quorum?.leader));
   const leader = await swarm.leader();
-  await expect(status).toContainText(`${leader} leads term 3`);
+  await expect(page.getByRole('button', { name: `${leader}, Leader, term 3` })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Message sequence chart' }).getByRole('listitem')).toContainText([
     'node1: Powered off',
     `${leader}: Candidate, term 3`,
@@ -40,6 +40,22 @@ test('killing the leader runs down the timers and shows the election as a sequen
   await swarm.advance(15);
   await expect(page.getByRole('button', { name: 'node1, Follower, term 3' })).toBeVisible();
   await expect(row).toContainText('Term 3');
+});
+
+test('the view opens on the recent messages, and offers a move only for a selected manager', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open('./?lens=raft');
+  await swarm.advance(3);
+  const chart = page.getByRole('region', { name: 'Message sequence chart' });
+  await expect(chart.getByRole('listitem').first()).toContainText('Heartbeat');
+  await expect(chart).not.toContainText('Committed');
+  const moves = page.getByRole('button', { name: /^(Time out|Write an entry)/ });
+  await expect(moves).toHaveCount(0);
+  await swarm.clickOn('machine:node2');
+  await expect(moves).toHaveAccessibleName('Time out node2');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Hold messages' }).click();
+  await expect(moves).toHaveCount(3);
 });
 
 test('the status line stops counting a follower as soon as it is killed @long', async ({ swarm }) => {
@@ -128,7 +144,7 @@ for (const managers of [6, 7]) {
 const logScreens = [
   { name: 'a small projector', address: './?scene=far-behind', width: 1024, height: 768, fontSize: 14 },
   { name: 'a large projector', address: './?scene=far-behind', width: 1920, height: 950, fontSize: 14 },
-  { name: 'a laptop, beside a lesson', address: './?lesson=log-replication', width: 1366, height: 650, fontSize: 12 },
+  { name: 'a laptop, beside a lesson', address: './?lesson=log-replication', width: 1366, height: 650, fontSize: 13 },
 ];
 
 for (const { name, address, width, height, fontSize } of logScreens) {
@@ -136,7 +152,7 @@ for (const { name, address, width, height, fontSize } of logScreens) {
     const { page } = swarm;
     await page.setViewportSize({ width, height });
     await swarm.open(address);
-    await expect(page.locator('[data-raft-status]')).toContainText('node1 leads');
+    await expect(page.locator('[data-raft-status]')).toContainText('3 of 3 in contact');
     if (address.includes('lesson')) {
       await page.getByRole('tab', { name: 'Replicated log' }).click();
       await swarm.enlargeTerminal();

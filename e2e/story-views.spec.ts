@@ -21,7 +21,7 @@ test('three views show a lost node and its tasks', async ({ swarm }) => {
 
   await show(page, 'Raft');
   await expect(page.getByRole('button', { name: 'node3, Powered off' })).toBeVisible();
-  await expect(page.getByTestId('story-entries')).toHaveCount(0);
+  await show(page, 'Replicated log');
   await page.evaluate(() => window.swarmscope.waitFor('node node3 down'));
-  await expect(page.getByTestId('story-entries')).toContainText('node3 down');
+  await expect(page.getByRole('region', { name: 'Replicated log' })).toContainText('node3 down');
 });

@@ -72,13 +72,10 @@ async function falseClaims({ snapshot, events, status, asks, why, sentence }: Re
     claims.push([answer, answer.search(cause) >= 0]);
   }
   if (snapshot.quorum) {
-    const { title, detail, tally } = raftStatus(managersOf(snapshot), snapshot, snapshot.now);
+    const { text, tally } = raftStatus(managersOf(snapshot), snapshot, snapshot.now);
     const isRunning = (name: string) => snapshot.machines.some((host) => host.name === name && host.power && host.raft);
-    if (/in contact|running/.test(detail))
-      claims.push([
-        `${title}: ${detail}`,
-        tally.yes.every(isRunning) && tally.yes.length + tally.no.length === tally.members.length,
-      ]);
+    if (/in contact|running/.test(text))
+      claims.push([text, tally.yes.every(isRunning) && tally.yes.length + tally.no.length === tally.members.length]);
   }
   return claims.filter(([, holds]) => !holds).map(([text]) => text);
 }

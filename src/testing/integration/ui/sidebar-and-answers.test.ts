@@ -73,5 +73,5 @@ test.each([
 
 test('a manager behind a firewall is not in contact', async () => {
   const { snapshot } = await play('!port-close node2 2377/tcp', 'wait 16');
-  expect(raftStatus(managersOf(snapshot), snapshot, snapshot.now).detail).not.toContain('3 of 3');
+  expect(raftStatus(managersOf(snapshot), snapshot, snapshot.now).text).not.toContain('3 of 3');
 });

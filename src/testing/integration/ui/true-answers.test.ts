@@ -6,7 +6,7 @@ import { moveOf } from '../../../course/format/move.ts';
 import { stateVerdict } from '../../../course/goals/state-checks.ts';
 import { requestQuestion } from '../../../diagnosis/why/questions/questions.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { roleLabel } from '../../../ui/views/raft/labels.ts';
+import { managerFace } from '../../../ui/views/raft/manager-face.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
 import { raftStatus } from '../../../ui/views/raft/status-text.ts';
 import { filterText, hasDetails, headingText, placementOf, rankText } from '../../../ui/views/scheduler/placement.ts';
@@ -31,10 +31,7 @@ async function playOn(scenario: string, ...moves: string[]) {
         .findLast(({ objects }) =>
           objects.includes(`service:${snapshot.services.find(({ name }) => name === service)!.id}`),
         )!,
-    raft(): string {
-      const { title, detail } = raftStatus(managersOf(snapshot), snapshot, snapshot.now);
-      return `${title}: ${detail}`;
-    },
+    raft: (): string => raftStatus(managersOf(snapshot), snapshot, snapshot.now).text,
   };
 }
 
@@ -185,7 +182,7 @@ test('the rollback of a forced update does not claim to replace every task', asy
 describe('the Raft view', () => {
   test('counts a host that has joined again once', async () => {
     const { raft } = await play(LEAVES, 'node3: docker swarm join --token {{manager-token}} node1:2377', 'wait 10');
-    expect(raft()).toBe('node1 leads term 2: 3 of 4 in contact, quorum is 3');
+    expect(raft()).toBe('3 of 4 in contact, quorum is 3');
   });
 
   test('does not follow the campaign of a manager that was removed', async () => {
@@ -205,7 +202,11 @@ describe('the Raft view', () => {
 
   test('does not call a manager that has left stopped', async () => {
     const { snapshot } = await play(LEAVES);
-    expect(managersOf(snapshot).map(roleLabel)).toEqual(['Leader', 'Follower', 'Left']);
+    expect(managersOf(snapshot).map(({ name }) => managerFace(name, snapshot)?.role)).toEqual([
+      'Leader',
+      'Follower',
+      'Left the swarm',
+    ]);
   });
 });
 

@@ -12,8 +12,16 @@ import { type Countdown, secondsText } from '../canvas/node-status.ts';
 
 /** The ring empties in this many steps; finer ones would cost repaints that nobody sees. */
 const RING_STEPS = 48;
+const LARGE_RING_STEPS = 240;
 
-function timerOf(node: string, countdown: Countdown): { left: Micros; total: Micros } | null {
+interface Timer {
+  left: Micros;
+  total: Micros;
+  /** The longest timeout that a manager can draw. */
+  longest?: Micros;
+}
+
+export function timerOf(node: string, countdown: Countdown): Timer | null {
   const { snapshot } = useCluster.getState();
   if (countdown === 'down') {
     const silence = nodeOfMachine(snapshot, node)?.silence;
@@ -21,23 +29,29 @@ function timerOf(node: string, countdown: Countdown): { left: Micros; total: Mic
   }
   const raft = machineNamed(snapshot, node)?.raft;
   if (!raft) return null;
-  return { left: raft.electionTimerStarted + raft.electionTimeout - virtualNow(), total: raft.electionTimeout };
+  const passed = raft.heldAt ?? Math.max(0, virtualNow() - raft.electionTimerStarted);
+  return { left: raft.electionTimeout - passed, total: raft.electionTimeout, longest: 2 * raft.electionTimeoutBase };
 }
 
-/** A ring that empties as a follower's election timer runs, and fills with every heartbeat. */
-export function ElectionRing({ node }: { node: string }): JSX.Element {
+/**
+ * A ring that empties as a follower's election timer runs, and fills with every heartbeat. Large rings are full only at the longest
+ * possible timeout, so that they can be compared.
+ */
+export function ElectionRing({ node, isLarge = false }: { node: string; isLarge?: boolean }): JSX.Element {
+  const length = isLarge ? LARGE_RING_STEPS : RING_STEPS;
   const arc = useRef<SVGCircleElement>(null);
   useLayoutEffect(() => {
     let shown = -1;
     const draw = (): void => {
       const timer = timerOf(node, 'election');
-      const steps = timer ? Math.round(Math.max(0, Math.min(1, timer.left / timer.total)) * RING_STEPS) : 0;
-      if (steps !== shown) arc.current?.setAttribute('stroke-dasharray', `${steps} ${RING_STEPS}`);
+      const share = timer ? timer.left / ((isLarge && timer.longest) || timer.total) : 0;
+      const steps = Math.round(Math.max(0, Math.min(1, share)) * length);
+      if (steps !== shown) arc.current?.setAttribute('stroke-dasharray', `${steps} ${length}`);
       shown = steps;
     };
     draw();
     return onTick(draw);
-  }, [node]);
+  }, [node, isLarge, length]);
   return (
     <Tooltip
       content={t`Election timer. Every heartbeat from the leader resets it; if it runs out, this manager starts an election.`}
@@ -48,10 +62,11 @@ export function ElectionRing({ node }: { node: string }): JSX.Element {
         aria-label={t`Election timer of ${node}`}
         className="node-timer"
         fill="none"
-        strokeWidth="4"
+        strokeWidth={isLarge ? 3 : 4}
+        data-large={isLarge || undefined}
       >
         <circle cx="21" cy="21" r="19" stroke="var(--line)" />
-        <circle ref={arc} data-timer-arc cx="21" cy="21" r="19" stroke="var(--accent)" pathLength={RING_STEPS} />
+        <circle ref={arc} data-timer-arc cx="21" cy="21" r="19" stroke="var(--accent)" pathLength={length} />
       </svg>
     </Tooltip>
   );

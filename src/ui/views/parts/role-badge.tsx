@@ -24,7 +24,7 @@ export function roleOf({ tone, power, isManager }: Pick<CardNode, 'tone' | 'powe
   return tone === 'member' || tone === 'down' || tone === 'unreachable' ? (isManager ? 'manager' : 'worker') : tone;
 }
 
-export function roleHint(node: CardNode): string {
+export function roleHint(node: Pick<CardNode, 'role' | 'tone' | 'power' | 'isManager'>): string {
   const { role } = node;
   switch (roleOf(node)) {
     case 'off':

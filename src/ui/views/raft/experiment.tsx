@@ -19,6 +19,7 @@ export function ExperimentMenu(): JSX.Element {
   return (
     <Menu
       variant="quiet"
+      size="small"
       icon={FlaskConical}
       aria-label={t`Experiment`}
       sections={[{ title: t`Experiment, while messages are held`, items }]}

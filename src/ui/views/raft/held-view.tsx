@@ -35,8 +35,14 @@ export function HeldView({ managers, hold, now, width, height }: Props): JSX.Ele
   const decisions = managers
     .flatMap((manager) => decisionsOf(manager, hold, now))
     .sort((a, b) => Number(b.isRefusal) - Number(a.isRefusal));
+  const bar = (
+    <div className="flex flex-none px-3.5">
+      <RaftBar count={managers.length} />
+    </div>
+  );
   return (
     <div className={`flex size-full ${isWide ? '' : 'flex-col overflow-y-auto'}`}>
+      {!isWide && bar}
       <section aria-label={t`Managers`} className={`min-w-0 overflow-auto ${isWide ? 'flex-1' : 'flex-none'}`}>
         <Ring
           managers={managers}
@@ -50,8 +56,8 @@ export function HeldView({ managers, hold, now, width, height }: Props): JSX.Ele
         className={`flex max-w-full flex-none flex-col border-line ${isWide ? 'border-l' : 'border-t'}`}
         style={{ width: logWidth }}
       >
-        <RaftBar count={managers.length} />
-        <div className="flex min-h-0 flex-col" style={{ flex: `0 ${isWide ? 1 : 0} ${70 + 56 * managers.length}px` }}>
+        {isWide && bar}
+        <div className="flex min-h-0 flex-col" style={{ flex: `0 ${isWide ? 1 : 0} ${72 + 44 * managers.length}px` }}>
           <LogTable managers={managers} now={now} width={logWidth} />
         </div>
         <ScrollRegion

@@ -22,7 +22,7 @@ export function LogBars({ managers }: { managers: readonly Manager[] }): JSX.Ele
   const end = Math.max(...rows.map(({ log }) => log.lastIndex));
   const names = { snapshot: t`Only in snapshot`, kept: t`Entries`, missing: t`Missing entries` };
   return (
-    <dl className="grid flex-none grid-cols-[auto_1fr] items-center gap-x-3 gap-y-1 px-1.5 pb-1 text-caption/3.5">
+    <dl className="grid flex-none grid-cols-[auto_1fr] items-center gap-x-3 gap-y-1 px-1.5 pb-1 text-small/3.5">
       {rows.map(({ name, log }) => (
         <div key={name} className="contents">
           <dt className="text-small font-bold">{name}</dt>

@@ -8,7 +8,6 @@ import { useCluster } from '../../state/cluster-store.ts';
 import type { LogColumn } from './log-columns.ts';
 import { collapsedText, entryName, rangeText, stateText } from './log-entries.ts';
 import type { EntrySize } from './log-layout.ts';
-import type { QuorumChange } from './managers.ts';
 
 const BOX = 'flex h-full flex-col justify-center rounded-control text-center';
 const NAME: Record<EntrySize, string> = {
@@ -20,13 +19,14 @@ const NAME: Record<EntrySize, string> = {
 interface Props {
   log: RaftLogView;
   size: EntrySize;
-  changes: readonly QuorumChange[];
+  /** The logs differ in this column, so its header cannot name the term. */
+  hasTerm: boolean;
 }
 
-export function LogCell({ log, column, size, changes }: Props & { column: LogColumn }): JSX.Element {
+export function LogCell({ log, column, size, hasTerm }: Props & { column: LogColumn }): JSX.Element {
   if (log.lastIndex < column.from) return <span className="sr-only">{t`No entry`}</span>;
   const entry = column.kind === 'entry' && entryAt(log, column.to);
-  if (entry) return <Entry log={log} entry={entry} size={size} changes={changes} />;
+  if (entry) return <Entry log={log} entry={entry} size={size} hasTerm={hasTerm} />;
   const text = collapsedText(log, column);
   return (
     <div data-hint={`${rangeText(column)}: ${text}`} className={`${BOX} bg-raise text-t2`}>
@@ -36,13 +36,12 @@ export function LogCell({ log, column, size, changes }: Props & { column: LogCol
   );
 }
 
-function Entry({ log, entry, size, changes }: Props & { entry: LogEntry }): JSX.Element {
+function Entry({ log, entry, size, hasTerm }: Props & { entry: LogEntry }): JSX.Element {
   const theme = useCluster((state) => state.theme);
   const { term, index } = entry;
   const { fill, edge, ink } = termIdentity(term, theme);
   const isCommitted = index <= log.commitIndex;
   const [name, state] = [entryName(entry), stateText(log, index)];
-  const quorum = size !== 'low' && changes.find((change) => change.index === index && change.term === term)?.quorum;
   // The tint keeps the terms apart while nothing is committed.
   const colors = isCommitted
     ? { background: fill, color: ink }
@@ -54,9 +53,12 @@ function Entry({ log, entry, size, changes }: Props & { entry: LogEntry }): JSX.
       className={`${BOX} ${isCommitted ? 'border' : 'border-2 border-dashed'}`}
       style={{ borderColor: edge, ...colors }}
     >
-      <b className={`flex-none text-ellipsis font-semibold leading-[1.08] ${NAME[quorum ? 'low' : size]}`}>{name}</b>
-      {quorum && <span className="whitespace-nowrap bg-stage text-t1">{t`quorum ${quorum}`}</span>}
-      <span className="whitespace-nowrap">{t`Term ${term}`}</span>
+      <b
+        className={`flex-none text-ellipsis font-semibold leading-[1.08] ${NAME[hasTerm && size === 'normal' ? 'low' : size]}`}
+      >
+        {name}
+      </b>
+      <span className={hasTerm ? 'whitespace-nowrap' : 'sr-only'}>{t`Term ${term}`}</span>
       <span className="sr-only">{state}</span>
     </div>
   );

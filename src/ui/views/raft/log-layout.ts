@@ -16,8 +16,8 @@ export interface LogLayout {
 const NARROW_BELOW = 36;
 const WIDTHS = { narrow: { name: 5.8, prefix: 4.3, gap: 1.2 }, wide: { name: 9, prefix: 5, gap: 2.4 } };
 const ENTRY_WIDTH = { least: 4.6, normal: 5.3, large: 7.5, most: 12 };
-const ROW_HEIGHT = { least: 2.4, normal: 3.4, large: 4.5, most: 5.6 };
-const HEADER = 1.4;
+const ROW_HEIGHT = { least: 2.2, normal: 2.45, large: 4, most: 4.2 };
+const HEADER = 2.4;
 const FOOTER = 2.5;
 /** Figure 8 of the Raft paper needs this many entries side by side. */
 const LEAST_ENTRIES = 3;

@@ -2,28 +2,20 @@
 import { t } from '@lingui/core/macro';
 import { Lock } from 'lucide-react';
 import type { JSX } from 'react';
-import { versionsAt } from '../../../docker/raft-logs.ts';
+import { type LogEntry, versionsAt } from '../../../docker/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftView } from '../../../protocol/snapshot.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useSettings } from '../../state/settings.ts';
 import { useElementSize } from '../canvas/element-size.ts';
-import { roleLabel } from './labels.ts';
 import { BAR_HEIGHT, LogBars } from './log-bars.tsx';
 import { LogCell } from './log-cell.tsx';
 import { highestCommit, type LogColumn } from './log-columns.ts';
 import { conflictText, copiesText, rangeText } from './log-entries.ts';
 import { type LogLayout, logLayout } from './log-layout.ts';
-import {
-  comparableLog,
-  isRunning,
-  type Manager,
-  newestWithRole,
-  type QuorumChange,
-  quorumChanges,
-  SILENCE,
-} from './managers.ts';
+import { useManagerFace } from './manager-face.ts';
+import { comparableLog, isRunning, type Manager, newestWithRole, SILENCE } from './managers.ts';
 
 interface Props {
   managers: readonly Manager[];
@@ -32,7 +24,7 @@ interface Props {
 }
 
 const PADDING = 6;
-const FONT_SIZE = { normal: 12, presentation: 14 };
+const FONT_SIZE = { normal: 13, presentation: 14 };
 const ROW = 'col-span-full grid grid-cols-subgrid grid-rows-1';
 const COMMIT_BAR = 'mr-px border-r-3 border-t1';
 
@@ -52,15 +44,14 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
   const counted = leader?.raft.entries.find(
     ({ index, term }) => index > commit && (isRuleOff || term === leader.raft.term),
   );
-  // While messages are held, the entries in question must stand out.
-  const changes = leader && leader.raft.heldAt === undefined ? quorumChanges(leader.raft) : [];
-  const conflict = columns.map(({ to }) => versionsAt(logs, to)).find((versions) => versions.length > 1);
+  const versions = columns.map(({ kind, to }) => (kind === 'entry' ? versionsAt(logs, to) : []));
+  const conflict = columns.map(({ to }) => versionsAt(logs, to)).find(({ length }) => length > 1);
   return (
     <ScrollRegion ref={region} name={t`Replicated log`} className="relative flex min-h-0 flex-1 flex-col overflow-auto">
       {conflict && <p className="sr-only">{conflictText(conflict)}</p>}
       <table data-log className="grid leading-none" style={{ ...style, fontSize, marginInline: PADDING }}>
         <thead className="contents">
-          <tr className={`${ROW} items-center whitespace-nowrap text-t2`}>
+          <tr className={`${ROW} items-end pb-0.5 whitespace-nowrap text-t2`}>
             <th scope="col" className="text-left font-normal">
               <span className="sr-only">{t`Manager`}</span>
               {leader && managers.length > 1 && (
@@ -70,13 +61,14 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
                 >{t`match/next`}</span>
               )}
             </th>
-            {columns.map((column) => (
+            {columns.map((column, at) => (
               <th
                 key={column.from}
                 scope="col"
                 data-hint={t`Index: the position in the log`}
                 className={column.kind === 'entry' ? 'text-t1' : 'font-normal'}
               >
+                <TermMark versions={versions[at]!} before={versions[at - 1] ?? []} />
                 <span className={column.kind === 'gap' ? 'sr-only' : ''}>{rangeText(column)}</span>
               </th>
             ))}
@@ -86,7 +78,7 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
           {managers.map((manager) => (
             <tr key={manager.name} className={ROW}>
               <RowHeader manager={manager} leader={leader?.raft ?? null} now={now} isNarrow={isNarrow} />
-              <Cells manager={manager} layout={layout} commit={commit} changes={changes} />
+              <Cells manager={manager} layout={layout} commit={commit} versions={versions} />
             </tr>
           ))}
         </tbody>
@@ -97,12 +89,25 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
   );
 }
 
-function Cells(props: { manager: Manager; layout: LogLayout; commit: number; changes: QuorumChange[] }): JSX.Element {
-  const { manager, layout, commit, changes } = props;
+/** Names a column's term where it begins, and continues it as a line. The cells have it for screen readers. */
+function TermMark({ versions, before }: { versions: LogEntry[]; before: LogEntry[] }): JSX.Element | null {
+  if (versions.length !== 1) return null;
+  const { term } = versions[0]!;
+  const begins = before.length !== 1 || before[0]!.term !== term;
+  return (
+    <span aria-hidden="true" className="flex h-[1.15em] items-center gap-1 font-normal text-t2">
+      {begins && <span className="pl-1">{t`Term ${term}`}</span>}
+      <span className="h-px flex-1 bg-line2" />
+    </span>
+  );
+}
+
+function Cells(props: { manager: Manager; layout: LogLayout; commit: number; versions: LogEntry[][] }): JSX.Element {
+  const { manager, layout, commit, versions } = props;
   const { columns, entrySize } = layout;
   const log = comparableLog(manager);
   const lastIndex = manager.log?.lastIndex;
-  if (manager.status === 'locked')
+  if (manager.isLocked)
     return (
       <td
         colSpan={columns.length || 1}
@@ -120,13 +125,13 @@ function Cells(props: { manager: Manager; layout: LogLayout; commit: number; cha
     );
   return (
     <>
-      {columns.map((column) => (
+      {columns.map((column, at) => (
         <td
           key={column.from}
           data-log-index={column.kind === 'entry' ? column.to : undefined}
           className={`${entrySize === 'large' ? 'p-[3px]' : 'p-px'} ${column.to === commit ? COMMIT_BAR : ''}`}
         >
-          <LogCell log={log} column={column} size={entrySize} changes={changes} />
+          <LogCell log={log} column={column} size={entrySize} hasTerm={versions[at]!.length > 1} />
         </td>
       ))}
     </>
@@ -139,12 +144,13 @@ function RowHeader(props: { manager: Manager; leader: RaftView | null; now: Micr
   const peer = isMember && raft !== leader ? leader?.peers.findLast(({ machine }) => machine === name) : undefined;
   // While messages are held, time passes without heartbeats.
   const isSilent = peer && leader?.heldAt === undefined && now - peer.lastHeard > SILENCE;
-  const status = isSilent ? t`No reply` : statusText(manager);
+  const role = useManagerFace(name)?.role;
+  const status = isSilent ? t`No reply` : startsAtSnapshot(manager) ? t`Got a snapshot` : role;
   return (
     <th
       scope="row"
       data-hint={`${name}: ${status}`}
-      className={`flex flex-wrap content-center items-baseline gap-x-1.5 pr-0.5 text-left font-normal leading-[1.15] ${isSilent ? 'text-danger' : 'text-t2'}`}
+      className={`flex flex-wrap content-center items-baseline gap-x-1.5 pr-0.5 text-left font-normal leading-[1.05] ${isSilent ? 'text-danger' : 'text-t2'}`}
     >
       <b
         className={`truncate text-[1.1em] ${isNarrow ? 'w-full' : 'max-w-max flex-1'} ${isRunning(manager) ? 'text-t1' : 'text-danger'}`}
@@ -157,11 +163,8 @@ function RowHeader(props: { manager: Manager; leader: RaftView | null; now: Micr
   );
 }
 
-function statusText(manager: Manager): string {
-  const { restored, firstIndex } = manager.raft ?? {};
-  const startsAtSnapshot = manager.status === 'follower' && restored && firstIndex === restored.index + 1;
-  return startsAtSnapshot ? t`Got a snapshot` : roleLabel(manager);
-}
+const startsAtSnapshot = ({ role, raft }: Manager): boolean =>
+  role === 'follower' && raft?.restored !== undefined && raft.firstIndex === raft.restored.index + 1;
 
 function Progress({ match, next }: { match: number; next: number }): JSX.Element {
   const text = t`Match index ${match}, next index ${next}`;

@@ -1,4 +1,4 @@
-/** The buttons beside a manager: its move, and its power. */
+/** The buttons beside a manager: its power, and its move while it is selected or messages are held. */
 import { t } from '@lingui/core/macro';
 import { AlarmClock, Pencil } from 'lucide-react';
 import { type JSX, useState } from 'react';
@@ -7,35 +7,44 @@ import { toggleNodePower } from '../../actions/quick-actions.ts';
 import { makeMove } from '../../actions/raft-moves.ts';
 import { Button } from '../../components/button.tsx';
 import { AnchoredPopover } from '../../components/popover.tsx';
+import { useHasLesson } from '../../state/activity/activity.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { PowerButton } from '../canvas/controls/power-button.tsx';
+import { boxStyle } from '../canvas/geometry.ts';
 import { isRunning, type Manager } from './managers.ts';
 
-export function ManagerButtons({
-  manager,
-  box,
-  hasLabels,
-}: {
+interface Props {
   manager: Manager;
+  isOn: boolean;
   box: Box;
   hasLabels: boolean;
-}): JSX.Element {
-  const { name, status } = manager;
-  const hasRoomForTwo = box.w !== box.h;
-  const isOff = status === 'off';
-  const action = isOff
-    ? t({ message: 'Start', context: 'node button' })
-    : t({ message: 'Kill', context: 'node button' });
+}
+
+export function ManagerButtons({ manager, isOn, box, hasLabels }: Props): JSX.Element {
+  const { name } = manager;
+  const isByHand = useCluster(
+    ({ snapshot, selection }) => Boolean(snapshot?.raftHold) || selection === `machine:${name}`,
+  );
+  // A lesson hides the moves unless its step asks for one.
+  const hasLesson = useHasLesson();
+  const isAllowed = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
+  const hasMove = box.w !== box.h && isRunning(manager) && isAllowed && (isByHand || hasLesson);
+  const layout = box.w > 1.5 * box.h ? '*:h-full! *:w-[calc(50%-2px)]!' : 'flex-col *:h-[calc(50%-2px)]! *:w-full!';
+  const action = isOn
+    ? t({ message: 'Kill', context: 'node button' })
+    : t({ message: 'Start', context: 'node button' });
   return (
     <div
-      className={`absolute grid auto-cols-fr auto-rows-fr gap-1 *:size-full! *:px-0.5! ${box.w > 1.5 * box.h ? 'grid-flow-col' : ''}`}
-      style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
+      className={`absolute flex justify-center gap-1 *:px-0.5! ${box.w === box.h ? '*:size-full!' : layout}`}
+      style={boxStyle(box)}
     >
-      {hasRoomForTwo && (isRunning(manager) ? <MoveButton manager={manager} hasLabel={hasLabels} /> : <span />)}
+      {hasMove && <MoveButton manager={manager} hasLabel={hasLabels} />}
       <PowerButton
-        isOn={!isOff}
-        {...(isOff && hasLabels && { variant: 'default' })}
-        aria-label={isOff ? t`Start ${name}` : t`Kill ${name}`}
+        isOn={isOn}
+        size="small"
+        aria-label={isOn ? t`Kill ${name}` : t`Start ${name}`}
         onClick={() => toggleNodePower(name)}
       >
         {hasLabels ? action : undefined}
@@ -45,14 +54,14 @@ export function ManagerButtons({
 }
 
 function MoveButton({
-  manager: { name: node, status, raft },
+  manager: { name: node, role, raft },
   hasLabel,
 }: {
   manager: Manager;
   hasLabel: boolean;
 }): JSX.Element {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
-  const writes = status === 'leader';
+  const writes = role === 'leader';
   const index = raft?.lastIndex ?? 0;
   const mustWait = writes && raft?.heldAt !== undefined && index > raft.commitIndex;
   const label = writes ? t`Write an entry` : t`Time out`;

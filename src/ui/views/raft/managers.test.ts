@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import type { Fault } from '../../../protocol/faults.ts';
-import { contactTally, managersOf, newestWithRole, quorumChanges } from './managers.ts';
+import { contactTally, managersOf, newestWithRole } from './managers.ts';
 
 test('a powered-off manager is shown only while it is a member of the Raft group', () => {
   const cluster = createCluster(scenarioNamed('first-swarm'));
@@ -33,14 +33,4 @@ test.each<[Fault, string[]]>([
   const managers = managersOf(snapshot);
   const { yes } = contactTally(newestWithRole(managers, 'leader')!, managers, snapshot.links ?? [], snapshot.now);
   expect(yes.toSorted()).toEqual(names);
-});
-
-test('an entry that adds or removes a manager has the quorum that it led to', () => {
-  const quorums = (notes: string[], lastApplied: number, size: number) => {
-    const entries = notes.map((note, at) => ({ index: at + 1, term: 2, note }));
-    return quorumChanges({ entries, lastApplied, members: Array(size) }).map(({ index, quorum }) => [index, quorum]);
-  };
-  expect(quorums(['+ c', 'web created', '+ d', '+ e'], 3, 4).join(' ')).toBe('3,3 1,2');
-  expect(quorums(['− d', '− e'], 2, 3).join(' ')).toBe('2,2 1,3');
-  expect(quorums(['− d', '− d'], 2, 3).join(' ')).toBe('2,2');
 });

@@ -1,17 +1,17 @@
 /** Reads the managers and the state of their election from a snapshot. */
 
 import { isMemberOf } from '../../../diagnosis/facts/working-quorum.ts';
-import { type LogEntry, logOf } from '../../../docker/raft-logs.ts';
+import { logOf } from '../../../docker/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { dropsRaft } from '../../../protocol/reachability.ts';
 import type { LinkView, MachineView, RaftLogView, RaftRole, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
-
-/** A manager's Raft role, or the reason why it runs no Raft. */
-export type ManagerStatus = RaftRole | 'off' | 'stopped' | 'locked' | 'paused' | 'starting' | 'left';
+import { isAlive } from '../canvas/node-status.ts';
 
 export interface Manager {
   name: string;
-  status: ManagerStatus;
+  /** Null while it runs no Raft. */
+  role: RaftRole | null;
+  isLocked: boolean;
   connected: boolean;
   /** Its firewall drops the managers' port. */
   isBlocked?: true;
@@ -36,36 +36,23 @@ export interface Tally {
 export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'quorum'>): Manager[] {
   const members = new Set(quorum?.members.map(({ machine }) => machine));
   // A manager that was demoted while it was down still has the role on its own disk.
-  const hasLeft = ({ name, status }: Manager): boolean =>
-    (status === 'off' || status === 'stopped') && members.size > 0 && !members.has(name);
+  const isDemoted = ({ power, daemon }: MachineView): boolean => members.size > 0 && (!power || daemon === 'stopped');
   return machines
-    .filter(({ name, role }) => role === 'manager' || members.has(name))
+    .filter((machine) => members.has(machine.name) || (machine.role === 'manager' && !isDemoted(machine)))
     .map((machine) => ({
       name: machine.name,
-      status: statusOf(machine),
+      role: isAlive(machine) && !machine.troubles?.paused ? (machine.raft?.role ?? null) : null,
+      isLocked: machine.power && machine.swarm === 'locked',
       connected: machine.cable,
       ...(dropsRaft(machine) && { isBlocked: true as const }),
       ...(machine.hasLockedKeys && { hasLockedKeys: true as const }),
       isMember: isMemberOf(quorum, machine),
       raft: machine.raft,
       log: logOf(machine),
-    }))
-    .filter((manager) => !hasLeft(manager));
+    }));
 }
 
-function statusOf({ power, daemon, swarm, role, troubles, raft }: MachineView): ManagerStatus {
-  if (!power) return 'off';
-  if (daemon === 'starting') return 'starting';
-  if (swarm === 'locked') return 'locked';
-  if (troubles?.paused) return 'paused';
-  if (daemon === 'running' && raft) return raft.role;
-  if (daemon !== 'running') return 'stopped';
-  if (swarm === 'inactive' || role === 'worker') return 'left';
-  return swarm === 'pending' ? 'starting' : 'stopped';
-}
-
-export const isRunning = ({ status }: Manager): boolean =>
-  status === 'leader' || status === 'candidate' || status === 'follower';
+export const isRunning = ({ role }: Manager): boolean => role !== null;
 
 /** The indexes and terms of another swarm cannot be compared with those of this one. */
 export const comparableLog = ({ log, isMember }: Manager): RaftLogView | null =>
@@ -75,28 +62,14 @@ export const comparableLog = ({ log, isMember }: Manager): RaftLogView | null =>
 export function newestWithRole(managers: readonly Manager[], role: RaftRole): (Manager & { raft: RaftView }) | null {
   let newest: (Manager & { raft: RaftView }) | null = null;
   for (const manager of managers) {
-    const { status, raft, isMember } = manager;
-    if (isMember && status === role && raft && raft.term > (newest?.raft.term ?? -1)) newest = { ...manager, raft };
+    const { raft, isMember } = manager;
+    if (isMember && manager.role === role && raft && raft.term > (newest?.raft.term ?? -1))
+      newest = { ...manager, raft };
   }
   return newest;
 }
 
 export const quorumOf = (members: number): number => Math.floor(members / 2) + 1;
-
-export type QuorumChange = LogEntry & { quorum: number };
-
-/** Returns the applied entries that add or remove a manager, newest first, each with the quorum that it led to. */
-export function quorumChanges({ entries, lastApplied, members }: RaftView): QuorumChange[] {
-  const changes: QuorumChange[] = [];
-  let size = members.length;
-  for (const entry of entries.filter(({ index, note }) => index <= lastApplied && /^[+−] /.test(note)).reverse()) {
-    // A repeated change may have had no effect, so the sizes before it are unknown.
-    if (changes.some(({ note }) => note === entry.note)) break;
-    changes.push({ ...entry, quorum: quorumOf(size) });
-    size += entry.note.startsWith('+') ? -1 : 1;
-  }
-  return changes;
-}
 
 /** A host can be a member twice, so each of `others` takes one name away. */
 export const without = (names: readonly string[], others: readonly string[]): readonly string[] =>
@@ -139,11 +112,4 @@ export function contactTally(
     members,
     quorum: quorumOf(members.length),
   };
-}
-
-/** Returns the time until a follower or candidate starts an election, or null if it runs no election timer. */
-export function timeLeft({ status, raft }: Manager, now: Micros): Micros | null {
-  if (!raft || (status !== 'follower' && status !== 'candidate') || raft.electionTimeout <= 0) return null;
-  if (raft.heldAt !== undefined) return Math.max(0, raft.electionTimeout - raft.heldAt);
-  return Math.max(0, Math.min(raft.electionTimeout, raft.electionTimerStarted + raft.electionTimeout - now));
 }

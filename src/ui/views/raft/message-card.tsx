@@ -93,7 +93,7 @@ function Message({ message }: { message: MessageView }): JSX.Element {
         </p>
       )}
       {!dropped && hasMoves && (
-        <div className="mt-auto flex items-center gap-2 text-caption text-t2">
+        <div className="mt-auto flex items-center gap-2 text-small text-t2">
           {isHeld && isPending && !isBehind && (
             <Button variant="primary" autoFocus onClick={closing(() => makeMove({ kind: 'raft-deliver', from, to }))}>
               {t`Deliver`}

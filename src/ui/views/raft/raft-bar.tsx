@@ -1,4 +1,4 @@
-/** The Raft view's own controls: another cluster to experiment on, and Hold messages. */
+/** The Raft view's row of controls, which stands where the Overview has its tools. */
 import { plural, t } from '@lingui/core/macro';
 import { Check, Hand, Puzzle } from 'lucide-react';
 import type { JSX } from 'react';
@@ -10,35 +10,49 @@ import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
+import { useFilter } from '../../state/filter.ts';
 import { useGuide, useIsUnguided } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { loadScenario } from '../../state/worker-client.ts';
+import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { ExperimentMenu } from './experiment.tsx';
 
-export function RaftBar({ count }: { count: number }): JSX.Element | null {
+export function RaftBar({ count }: { count: number }): JSX.Element {
   const isHeld = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold));
   const isFree = useIsUnguided();
   const isScene = useGuide(({ stage }) => stage === 'scene');
-  if (useHiddenParts(({ hidden }) => hidden.includes('moves')) || isScene) return null;
+  const hasMoves = useHiddenParts(({ hidden }) => !hidden.includes('moves')) && !isScene;
+  const isFiltered = useFilter(({ text }) => text.trim() !== '');
+  // A violated invariant brings the Tools button into this corner.
+  const hasTools = useCluster(({ snapshot }) => snapshot?.checks?.some(({ state }) => state === 'broken'));
   return (
-    <div className="flex flex-none flex-wrap items-center justify-end gap-1 px-3 pt-0.5">
-      {isFree && <ClusterMenu count={count} isHeld={isHeld} />}
-      {isFree && isHeld && <ExperimentMenu />}
-      {isFree && (
-        <Button variant="quiet" icon={Puzzle} aria-label={t`Exercises`} onClick={() => openDialog('puzzles')}>
-          <span className="phone:hidden">{t`Exercises`}</span>
+    <div className={`ml-auto flex flex-wrap items-center justify-end gap-x-1 ${hasTools ? 'desktop:mr-7' : ''}`}>
+      {isFiltered && <FilterControl />}
+      {hasMoves && isFree && (
+        <>
+          <ClusterMenu count={count} isHeld={isHeld} />
+          {isHeld && <ExperimentMenu />}
+          <Button
+            variant="quiet"
+            size="small"
+            icon={Puzzle}
+            aria-label={t`Exercises`}
+            onClick={() => openDialog('puzzles')}
+          />
+        </>
+      )}
+      {hasMoves && (
+        <Button
+          variant="quiet"
+          size="small"
+          icon={isHeld ? Check : Hand}
+          aria-pressed={isHeld}
+          tooltip={t`You deliver or drop each message yourself. A real swarm has no such control.`}
+          onClick={() => holdMessages(!isHeld)}
+        >
+          {t`Hold messages`}
         </Button>
       )}
-      <Button
-        icon={isHeld ? Check : Hand}
-        aria-pressed={isHeld}
-        tooltip={t`You deliver or drop each message yourself. A real swarm has no such control.`}
-        variant="inviting"
-        className="aria-pressed:inset-ring aria-pressed:inset-ring-accent"
-        onClick={() => holdMessages(!isHeld)}
-      >
-        {t`Hold messages`}
-      </Button>
     </div>
   );
 }
@@ -64,9 +78,9 @@ function ClusterMenu({ count, isHeld }: { count: number; isHeld: boolean }): JSX
     })),
   }));
   return (
-    <Menu variant="quiet" className="mr-auto -ml-2.5" sections={sections}>
+    <Menu variant="quiet" size="small" sections={sections}>
       {managersText(count)}
-      <span className="-ml-1.5 phone:hidden">, {isPaper ? '150–300 ms' : '10–20 s'}</span>
+      {isPaper && <span className="-ml-1 phone:hidden">, 150–300 ms</span>}
     </Menu>
   );
 }

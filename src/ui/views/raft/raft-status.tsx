@@ -1,23 +1,22 @@
-/** The line above the ring: who leads or is a candidate, and how far it is from a majority. */
+/** The count above the ring: how far the managers are from a majority. */
 import { t } from '@lingui/core/macro';
 import { Check, X } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { type Manager, type Tally, without } from './managers.ts';
-import { raftStatus } from './status-text.ts';
+import { raftStatus, refusedDemotion } from './status-text.ts';
 
 export function RaftStatus({ managers, now }: { managers: readonly Manager[]; now: Micros }): JSX.Element {
   const links = useCluster((state) => state.snapshot?.links);
   const quorum = useCluster((state) => state.snapshot?.quorum ?? null);
-  const { title, detail, tally, isHealthy } = raftStatus(managers, { links, quorum }, now);
+  const refusal = useCluster(({ snapshot }) => snapshot && refusedDemotion(snapshot));
+  const { text, tally, isHealthy } = raftStatus(managers, { links, quorum }, now);
+  const color = isHealthy && !refusal ? 'text-accent' : 'text-danger';
   return (
-    <div data-raft-status="" className="flex min-h-8 flex-wrap items-center gap-x-3 px-4">
-      <b className={`text-large ${isHealthy ? 'text-accent' : 'text-danger'}`}>{title}</b>
-      <span className="flex items-center gap-2 text-t2">
-        <Pips tally={tally} />
-        {detail}
-      </span>
+    <div data-raft-status="" className={`flex min-h-6 items-center gap-2 text-small/3.5 font-semibold ${color}`}>
+      <Pips tally={tally} />
+      {refusal ?? text}
     </div>
   );
 }
@@ -26,7 +25,7 @@ export function RaftStatus({ managers, now }: { managers: readonly Manager[]; no
 function Pips({ tally: { yes, no, members, quorum } }: { tally: Tally }): JSX.Element {
   const open = without(members, [...yes, ...no]);
   return (
-    <span aria-hidden="true" className="flex flex-wrap items-center gap-0.5">
+    <span aria-hidden="true" className="flex max-w-1/2 flex-none flex-wrap items-center gap-0.5">
       {[...yes, ...open, ...no].map((name, index) => (
         <span
           // biome-ignore lint/suspicious/noArrayIndexKey: a host can be a member twice.

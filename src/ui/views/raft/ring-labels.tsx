@@ -1,12 +1,13 @@
 /** The labels on the ring: the messages on their links, and beside each manager its latest decision. */
 import { plural, t } from '@lingui/core/macro';
 import { ArrowRight, Check, Heart, Hourglass, X } from 'lucide-react';
-import { type CSSProperties, type JSX, useEffect, useRef } from 'react';
+import { type JSX, useEffect, useRef } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftHold } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
+import { boxStyle } from '../canvas/geometry.ts';
 import { placeLabels } from '../canvas/labels/place-labels.ts';
 import type { DecisionText } from './decision-text.ts';
 import { decisionsOf } from './decisions.ts';
@@ -30,7 +31,6 @@ const DOT = { w: 28, h: 28 };
 const HEARTBEAT = { w: 36, h: 24 };
 /** The width of a short text with an icon, which must be known before it is placed. */
 const widthOf = (text: string): number => Math.ceil(text.length * 6.7) + 30;
-const styleOf = ({ x, y, w, h }: Box): CSSProperties => ({ left: x, top: y, width: w, height: h });
 
 /** Returns the waiting messages of each direction of a link or, if there are none, one that the latest move has lost. */
 function queuesOf(messages: readonly MessageView[], { movedAt }: RaftHold): MessageView[][] {
@@ -117,7 +117,7 @@ function Decision(props: {
       data-transient=""
       aria-hidden="true"
       className={`absolute isolate flex items-center justify-center gap-0.5 rounded-control text-small font-semibold whitespace-nowrap text-on-inverse ${decision.isRefusal ? 'bg-danger fill-danger' : 'bg-inverse fill-inverse'}`}
-      style={styleOf(box)}
+      style={boxStyle(box)}
     >
       <svg aria-hidden="true" className="pointer-events-none absolute inset-0 -z-1 size-full overflow-visible">
         <polygon points={tail.map(({ x, y }) => `${x - box.x},${y - box.y}`).join(' ')} />
@@ -150,7 +150,7 @@ function Queue({ queue, box, start, end }: { queue: MessageView[]; box: Box; sta
       aria-haspopup="dialog"
       data-hint={name}
       className={`absolute flex items-center justify-center gap-0.5 rounded-full border-2 text-small font-semibold whitespace-nowrap outline-offset-2 hover:brightness-110 phone:before:absolute phone:before:-inset-2.5 ${colors}`}
-      style={styleOf(box)}
+      style={boxStyle(box)}
       onClick={({ currentTarget }) => openMessages(currentTarget, queue)}
     >
       {isHeartbeat(first) ? (
@@ -169,7 +169,7 @@ function Queue({ queue, box, start, end }: { queue: MessageView[]; box: Box; sta
         />
       )}
       {more > 0 && (
-        <span className="absolute -top-3 -right-2 rounded-full bg-inverse px-1 text-caption text-on-inverse">
+        <span className="absolute -top-3 -right-2 rounded-full bg-inverse px-1 text-small/4 text-on-inverse">
           +{more}
         </span>
       )}

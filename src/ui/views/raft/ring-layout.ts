@@ -18,12 +18,14 @@ export interface RingLayout {
 }
 
 const LARGEST_RADIUS = 84;
+/** From this radius on, a manager has larger text, and words beside its time left. */
+export const LARGE_RADIUS = 54;
 const ROOMY_RADIUS = 60;
 const SMALLEST_RADIUS = 40;
 const MARGIN = 6;
 /** The timer's label sits on the lower rim and reaches this far beyond it. */
 const TIMER_LABEL = 9;
-const TIMER_WIDTH = 44;
+const TIMER_WIDTH = { small: 44, large: 120 };
 const LABELLED_BUTTON_WIDTH = 72;
 const BUTTON_GAP = 6;
 const PAIR_GAP = 4;
@@ -182,12 +184,10 @@ function isClear(positions: readonly RingPosition[], radius: number, { isFlat, l
   );
 }
 
-const timerLabelOf = ({ x, y }: Point, radius: number): Box => ({
-  x: x - TIMER_WIDTH / 2,
-  y: y + radius - TIMER_LABEL,
-  w: TIMER_WIDTH,
-  h: 2 * TIMER_LABEL,
-});
+export function timerLabelOf({ x, y }: Point, radius: number): Box {
+  const w = TIMER_WIDTH[radius >= LARGE_RADIUS ? 'large' : 'small'];
+  return { x: x - w / 2, y: y + radius - TIMER_LABEL, w, h: 2 * TIMER_LABEL };
+}
 
 export function distanceToBox(point: Point, { x, y, w, h }: Box): number {
   return Math.hypot(Math.max(x - point.x, 0, point.x - x - w), Math.max(y - point.y, 0, point.y - y - h));

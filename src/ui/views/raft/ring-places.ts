@@ -1,7 +1,7 @@
 /** The ring as the label pass sees it: the boxes to keep clear, and the places that a label may take. */
 import type { Box, Point } from '../../state/geometry.ts';
 import { around, within } from '../canvas/labels/place-labels.ts';
-import { pointOnLink, type RingLayout } from './ring-layout.ts';
+import { pointOnLink, type RingLayout, timerLabelOf } from './ring-layout.ts';
 
 type Size = Pick<Box, 'w' | 'h'>;
 
@@ -26,7 +26,7 @@ export function ringObstacles({ positions, radius }: RingLayout): Box[] {
     ...CORNERS.map((angle) => centredOn(center, { w: diameter * Math.cos(angle), h: diameter * Math.sin(angle) })),
     // A manager has a badge on its upper rim, and its time left on the lower one.
     { x: center.x - 44, y: center.y - radius - 6, w: 88, h: 18 },
-    { x: center.x - 26, y: center.y + radius - 10, w: 52, h: 18 },
+    timerLabelOf(center, radius),
   ]);
 }
 

@@ -1,4 +1,4 @@
-/** Divides the Raft view so that all managers are in sight. The details give way first, and then the legend. */
+/** Divides the Raft view so that all managers are in sight. The details give way to them. */
 import { BUTTON_HEIGHT, fitRing } from './ring-layout.ts';
 
 /** In a narrower view, such as beside a lesson on a projector, the details are narrow or stand below the ring. */
@@ -8,38 +8,26 @@ const NARROW = { view: 720, details: 320 };
 const LEAST_DETAILS_WIDTH = 380;
 /** The heights of the flattest rings of three and of seven managers. */
 const FLAT_RING = { lowest: 156, highest: 188 };
-/** The heights of the status line, of the same on two lines, and of the legend. */
-const FRAME = { status: 32, wrappedStatus: 42, legend: 20 };
 
 const fits = (count: number, width: number, height: number): boolean =>
   fitRing(count, width, height, BUTTON_HEIGHT.desktop) !== null;
 
-/** Returns the width of the details beside the ring, or null if they stand below it. */
+/** Returns the width of the details beside the ring, or null if they stand below it. `height` is the ring's. */
 export function detailsWidthBeside(count: number, width: number, height: number): number | null {
   if (width < TWO_COLUMNS) {
-    const hasRoom =
-      count <= 5 &&
-      width >= NARROW.view &&
-      fits(count, width - NARROW.details, height - FRAME.wrappedStatus - 2 * FRAME.legend);
+    const hasRoom = count <= 5 && width >= NARROW.view && fits(count, width - NARROW.details, height);
     return hasRoom ? NARROW.details : null;
   }
   // The chart and the log read best from 500 px on.
   const best = Math.round(Math.max(0.48 * width, Math.min(500, 0.57 * width)));
-  const ringHeights = [
-    height - FRAME.wrappedStatus - FRAME.legend,
-    height - FRAME.status - FRAME.legend,
-    Math.min(height - FRAME.status, FLAT_RING.highest),
-  ];
-  for (const ringHeight of ringHeights) {
-    const ringWidth = leastThat(width - best, width - LEAST_DETAILS_WIDTH, (tried) =>
-      fits(count, tried, Math.max(FLAT_RING.lowest, ringHeight)),
-    );
-    if (ringWidth !== null) return width - ringWidth;
-  }
+  const ringWidth = leastThat(width - best, width - LEAST_DETAILS_WIDTH, (tried) =>
+    fits(count, tried, Math.max(FLAT_RING.lowest, height)),
+  );
+  if (ringWidth !== null) return width - ringWidth;
   return fits(count, width, FLAT_RING.highest) ? null : best;
 }
 
-/** Returns the height that the ring keeps in a low view, where the legend is then reached by scrolling. */
+/** Returns the height that the ring keeps in a low view, which then scrolls. */
 export const leastRingHeight = (count: number, width: number): number =>
   leastThat(FLAT_RING.lowest, FLAT_RING.highest, (height) => fits(count, width, height)) ?? FLAT_RING.lowest;
 

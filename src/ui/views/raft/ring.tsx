@@ -42,7 +42,7 @@ export function Ring({ managers, now, width, height }: Props): JSX.Element {
   }, [names, width, height, isPhone, isHeld]);
   const ends = centers.size > MAX_LINKED ? [] : [...centers];
   return (
-    <div className="relative" style={{ width: layout.width, height: layout.height }}>
+    <div className="relative isolate" style={{ width: layout.width, height: layout.height }}>
       <svg aria-hidden="true" className="absolute inset-0 size-full">
         {ends.flatMap((a, index) =>
           ends.slice(index + 1).map((b) => <Link key={`${a[0]} ${b[0]}`} a={a} b={b} radius={layout.radius} />),

@@ -6,7 +6,7 @@ import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { useElementSize } from '../canvas/element-size.ts';
 import { type ChartedMessages, chartedMessages } from './kept-messages.ts';
-import { type Row, sequenceRows } from './sequence.ts';
+import { type Row, recentRows } from './sequence.ts';
 import { Lifelines, SequenceRow } from './sequence-row.tsx';
 
 const MAX_ROWS = 120;
@@ -63,7 +63,7 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
     const state = useCluster.getState();
     const { messages, cutOff } = chartedMessages(state.snapshot);
     const source = { events: eventsShown(state), messages, now: state.snapshot?.now ?? 0 };
-    const rows = sequenceRows({ ...source, managers: names.split(' '), collapse }).slice(-MAX_ROWS);
+    const rows = recentRows({ ...source, managers: names.split(' '), collapse }).slice(-MAX_ROWS);
     return { rows, omission: omissionText(cutOff) };
   }, [names, collapse]);
   const { rows, omission } = useThrottled(subscribe, read, REFRESH_MS);
@@ -81,7 +81,7 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
       <div className="flex h-full flex-col" style={{ minWidth: 72 + managers.length * 44 }}>
         {/* The header has the same scrollbar gutter as the rows, so that the names stand over their lifelines. */}
         <div className="flex flex-none overflow-hidden border-b border-line py-0.5 pr-2 [scrollbar-gutter:stable]">
-          <span className="w-14 flex-none pr-1 text-right text-caption/5 text-t3">{t`Time`}</span>
+          <span className="w-15 flex-none pr-1 text-right text-small/5 text-t3">{t`Time`}</span>
           {managers.map((name) => (
             <b key={name} className="min-w-0 flex-1 truncate text-center text-small/5">
               {name}
@@ -101,13 +101,13 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
           }}
           className="relative flex min-h-0 flex-1 flex-col overflow-y-auto pr-2 [scrollbar-gutter:stable]"
         >
-          {omission && <p className="px-3 py-0.5 text-caption text-t2">{omission}</p>}
+          {omission && <p className="px-3 py-0.5 text-small text-t2">{omission}</p>}
           <ol>
             {rows.map((row) => (
               <StableRow key={row.key} row={row} managers={managers} isTabStop={row === newestMessage} />
             ))}
           </ol>
-          <div className="relative ml-14 flex-1">
+          <div className="relative ml-15 flex-1">
             <Lifelines managers={managers} lifelines={rows.at(-1)?.lifelines ?? new Map()} />
           </div>
         </section>

@@ -5,8 +5,8 @@ import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { messageLabel } from '../canvas/marks/raft-message-label.ts';
 import { conditionNote } from '../canvas/node-condition.ts';
+import { roleHint } from '../parts/role-badge.tsx';
 import { raftMessages } from './kept-messages.ts';
-import { roleHint } from './labels.ts';
 import { openMessages } from './message-card.tsx';
 import {
   type Delivery,
@@ -59,7 +59,7 @@ export function SequenceRow({
   const xOf = (name: string): number => ((managers.indexOf(name) + 0.5) / managers.length) * 100;
   return (
     <li className="flex">
-      <span className="w-14 flex-none self-center pr-1 text-right text-caption text-t3">{timeText(row.at)}</span>
+      <span className="w-15 flex-none self-center pr-1 text-right text-small text-t3">{timeText(row.at)}</span>
       <div className="relative min-w-0 flex-1">
         <Lifelines managers={managers} lifelines={row.lifelines} />
         {'note' in row ? (
@@ -84,7 +84,9 @@ export function SequenceRow({
 }
 
 const lifelineHint = (name: string, lifeline: Lifeline = 'follower'): string =>
-  roleHint(name, lifeline === 'down' ? 'stopped' : lifeline);
+  lifeline === 'down'
+    ? t`${name} takes no part in Raft`
+    : roleHint({ role: name, tone: lifeline === 'follower' ? 'member' : lifeline, power: true, isManager: true });
 
 export function Lifelines(props: { managers: readonly string[]; lifelines: Row['lifelines'] }): JSX.Element {
   return (

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { testEvent } from '../../../testing/fixtures/protocol/test-event.ts';
-import { type SequenceInput, sequenceRows } from './sequence.ts';
+import { recentRows, type SequenceInput, sequenceRows } from './sequence.ts';
 
 const message = (type: string, from: string, to: string, departs: number, rest = {}) => ({
   id: departs,
@@ -144,6 +144,17 @@ describe('the sequence chart', () => {
     const messages = [message('heartbeat', 'a', 'b', 6e6)];
     const rows = sequenceRows({ managers: ['a', 'b'], events, messages, now: 99e6, collapse: true });
     expect(rows).toMatchObject([{ type: 'heartbeat' }, { at: 90e6, note: { first: 5, last: 90 } }]);
+  });
+
+  it('opens on the recent messages, and not on the commits that formed the swarm', () => {
+    const events = [9, 12].map((index) => testEvent('store.commit', { index }, { at: index, machine: 'a' }));
+    const input = { managers: ['a', 'b'], events, now: 99e6, collapse: true };
+    expect(recentRows({ ...input, messages: heartbeats })).toMatchObject([
+      { type: 'heartbeat' },
+      { type: 'heartbeat-reply' },
+    ]);
+    expect(recentRows({ ...input, messages: [] })).toEqual([]);
+    expect(recentRows({ ...input, managers: ['a'], messages: [] })).toMatchObject([{ note: { last: 12 } }]);
   });
 
   it('can show every broadcast and reply', () => {

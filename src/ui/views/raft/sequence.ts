@@ -66,6 +66,7 @@ export interface SequenceInput {
   now: Micros;
   /** Merges the repeated messages between two role changes into one row each, and leaves out heartbeat replies. */
   collapse: boolean;
+  keepsReplies?: boolean;
 }
 
 /** Messages that one manager sends within this time are one broadcast. */
@@ -114,7 +115,7 @@ export function sequenceRows(input: SequenceInput): Row[] {
     }
     if (isUnheard(item)) item.delivery = 'lost';
     const { type, term, ok, delivery } = item;
-    if (input.collapse && type === 'heartbeat-reply') continue;
+    if (input.collapse && !input.keepsReplies && type === 'heartbeat-reply') continue;
     const [node, peer] = isReply(type) ? [item.to, item.from] : [item.from, item.to];
     const detail = ok === false || (type === 'append' && !input.collapse) ? (item.note ?? '') : '';
     const key = `${type} ${node} ${term} ${ok} ${detail}`;
@@ -132,6 +133,20 @@ export function sequenceRows(input: SequenceInput): Row[] {
     if (isRepair(item)) for (const name of open.keys()) if (name.startsWith('append')) open.delete(name);
   }
   return rows;
+}
+
+/** The notes that a swarm gets while it is formed. */
+const FORMING: readonly Note['type'][] = ['started', 'candidate', 'leader', 'committed'];
+
+/** Begins with the first message or fault. A single manager sends no messages, and keeps all its rows. */
+export function recentRows(input: SequenceInput): Row[] {
+  const rows = sequenceRows(input);
+  if (input.managers.length === 1) return rows;
+  const first = rows.findIndex((row) => !('note' in row && FORMING.includes(row.note.type)));
+  const recent = first < 0 ? [] : rows.slice(first);
+  // While nothing else happens, the heartbeats have room for their replies.
+  const isQuiet = recent.length === 1 && !input.keepsReplies;
+  return isQuiet ? recentRows({ ...input, keepsReplies: true }) : recent;
 }
 
 /** Finds the newest message behind each arrow of a row. */

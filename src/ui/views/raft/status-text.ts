@@ -1,4 +1,4 @@
-/** Says who leads or is a candidate, and how far it is from a majority. */
+/** Says how far the leader or a candidate is from a majority. */
 import { plural, t } from '@lingui/core/macro';
 import { refusalOf } from '../../../diagnosis/findings/command-refused/refusals.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -16,8 +16,7 @@ import {
 } from './managers.ts';
 
 interface Status {
-  title: string;
-  detail: string;
+  text: string;
   tally: Tally;
   isHealthy: boolean;
 }
@@ -29,30 +28,25 @@ export function raftStatus(
 ): Status {
   const leader = newestWithRole(managers, 'leader');
   if (leader) {
-    const { name, raft } = leader;
-    const { term } = raft;
     const tally = contactTally(leader, managers, links, now);
     const { quorum } = tally;
     const [count, total] = [tally.yes.length, tally.members.length];
-    const detail = t`${count} of ${total} in contact, quorum is ${quorum}`;
-    return { title: t`${name} leads term ${term}`, detail, tally, isHealthy: count >= quorum };
+    return { text: t`${count} of ${total} in contact, quorum is ${quorum}`, tally, isHealthy: count >= quorum };
   }
   const candidate = newestWithRole(managers, 'candidate');
   if (candidate) {
     const { name, raft } = candidate;
-    const { term } = raft;
     const tally = voteTally(raft);
     const { quorum } = tally;
     const votes = tally.yes.length;
     const detail = t`${plural(votes, { one: '# vote', other: '# votes' })}, needs ${quorum}`;
-    const title = raft.preCandidate ? t`${name} asks for pre-votes` : t`${name} is a candidate in term ${term}`;
-    return { title, detail, tally, isHealthy: true };
+    return { text: `${name}: ${detail}`, tally, isHealthy: true };
   }
   const members = group?.members.map(({ machine }) => machine) ?? managers.map(({ name }) => name);
   const yes = managers.filter((manager) => manager.isMember && isRunning(manager)).map(({ name }) => name);
   const [count, total, quorum] = [yes.length, members.length, quorumOf(members.length)];
   const tally = { yes, no: without(members, yes), members, quorum };
-  return { title: t`No leader`, detail: t`${count} of ${total} running, quorum is ${quorum}`, tally, isHealthy: false };
+  return { text: t`No leader: ${count} of ${total} running, quorum is ${quorum}`, tally, isHealthy: false };
 }
 
 /** Gives the count behind the latest command's refusal to demote a manager, for as long as that count holds. */
