@@ -131,7 +131,7 @@ test('a scene goes back from the vote to the candidate, and only a Raft move kee
 test('on a phone, the scroll cue is clear of the tabs of the Raft view @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.setViewportSize(phoneSize);
-  await new LessonColumn(swarm).open('log-replication');
+  await new LessonColumn(swarm).open('leader-dies');
   const tab = page.getByRole('tab', { name: 'Replicated log' });
   await expect(tab).toBeInViewport({ ratio: 1 });
   const [own, cue] = [await tab.boundingBox(), await page.locator('[data-scroll-cue] svg').boundingBox()];
