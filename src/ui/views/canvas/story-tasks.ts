@@ -13,9 +13,8 @@ import { hasEnded, isUnplaceable, isWantedDown } from './task-states.ts';
  * A stage is a task's condition, seen from the story. `surviving`: it runs on a node that is out of service, whether or not the managers
  * have given it up. `dismissed`: it runs, and the leader wants it stopped.
  */
-export const OUTGOING = ['lost', 'surviving', 'dismissed', 'stopped'] as const;
-export const INCOMING = ['unplaceable', 'unplaced', 'assigned', 'starting', 'started'] as const;
-export type TaskStage = (typeof OUTGOING)[number] | (typeof INCOMING)[number];
+export type TaskStage =
+  'lost' | 'surviving' | 'dismissed' | 'stopped' | 'unplaceable' | 'unplaced' | 'assigned' | 'starting' | 'started';
 
 export interface StoryTask {
   task: TaskView;
