@@ -81,13 +81,15 @@ const ofProblem: Offer = (finding, moment) => {
 
 /** A story has not ended well while it is blocked, or while requests fail for a reason that no surprise gives. */
 function holdsUp(
-  { id, code, severity }: Finding,
+  { id, code, severity, subject }: Finding,
   story: StoryView,
   { findings = [], surprises = [] }: Moment,
 ): boolean {
   const blocker = findings.find((one) => story.phase.is === 'recap' && one.id === story.phase.blockedBy);
   const failsRequests =
     severity === 'problem' && TRAITS[code].harm === 'requests' && surprises.every(({ is }) => is !== 'requests');
+  // The blocker may yield to another finding of its service, or to one of its kind.
+  if (blocker?.subject.id === subject.id) return true;
   return story.findings.includes(id) && (blocker ? code === blocker.code : failsRequests && !isWithoutQuorum(story));
 }
 

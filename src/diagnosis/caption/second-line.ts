@@ -10,7 +10,7 @@ import type { CaptionChoice } from './caption-choice.ts';
 import { speakerOf } from './finding-caption.ts';
 
 /** The second line has room for two sentences of this many words in all. */
-const MOST_WORDS = 26;
+const MOST_WORDS = 28;
 
 export function withSecondLine(
   text: CaptionText,

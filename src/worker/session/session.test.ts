@@ -292,8 +292,9 @@ describe('deltas', () => {
     page.time({ playing: false });
     await page.call({ call: 'advance', seconds: 20 });
     await page.wall(50);
-    const { recentMessages, recentRequests, checks, story, findings, earlyCalls, lastAction } = page.snapshot!;
-    const added = { recentMessages, recentRequests, checks, story, findings, earlyCalls, lastAction };
+    const { recentMessages, recentRequests, checks, story, findings, surprises, earlyCalls, lastAction } =
+      page.snapshot!;
+    const added = { recentMessages, recentRequests, checks, story, findings, surprises, earlyCalls, lastAction };
     expect(inOrder(page.snapshot!)).toEqual({ ...inOrder(page.world!.snapshot()), ...added });
     expect(checks!.map(({ state }) => state)).not.toContain('broken');
     expect(page.snapshot!.services[0]).toMatchObject({ desired: 5, running: 5 });

@@ -24,5 +24,9 @@ testSentences([
     says: /web/,
     never: /nothing publishes/,
   },
-  { name: 'the next request succeeds', moves: [curl('node2:81'), curl('node2')], says: /^A swarm of 5 nodes/ },
+  {
+    name: 'the next request succeeds',
+    moves: [curl('node2:81'), curl('node2')],
+    says: /^web\.\d on node\d answered\.[^\n]*\n$/,
+  },
 ]);

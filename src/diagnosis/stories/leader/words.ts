@@ -64,7 +64,8 @@ const timerText = (): string => t`The first manager whose timer runs out starts 
 export function leaderRecap({ election, interrupted }: Outcome<'nodes'>): CaptionText {
   const leader = election?.leader ?? '';
   const reason = election?.stepDown;
-  return say(electedText(leader, reason), interruptedText(interrupted) || hindranceText(reason?.hindrance));
+  const text = say(electedText(leader, reason), interruptedText(interrupted) || hindranceText(reason?.hindrance));
+  return { ...text, keepsReason: true };
 }
 
 function stepDownText(leader: string, reason: StepDown | undefined): string {

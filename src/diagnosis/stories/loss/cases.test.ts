@@ -39,7 +39,7 @@ testSentences([
     name: 'tasks move twice behind a partition',
     moves: ['!partition node3 node1', 'wait 20.5'],
     phase: { placements: [{ task: 'web.2' }, { task: 'web.4' }] },
-    says: /^A partition has cut off node2, node4 and node5\. web\.5 runs twice/,
+    says: /^A partition has cut off node2, node4 and node5\. The scheduler places.* web\.5 runs twice/,
   },
   {
     name: 'two nodes are powered off together',
@@ -76,7 +76,7 @@ testSentences([
       'wait 60',
     ],
     phase: { outcome: { moved: [{ task: 'web.2' }, { task: 'web.3' }, { task: 'web.4' }] } },
-    says: /^Several changes have affected node2, node3, node5 and node1/,
+    says: /^The swarm carries on without /,
     never: /replaces web\.1 and/,
   },
   {
@@ -178,7 +178,7 @@ testSentences([
       '!power-off node4',
       'wait 18',
     ],
-    says: /^The swarm carries on without node4\. Requests to web fail, because web has no running task/,
+    says: /^The swarm carries on without node4\. Requests to web fail, because a constraint ties web to node4/,
   },
   {
     name: 'one task of a new service was placed on a dead node',

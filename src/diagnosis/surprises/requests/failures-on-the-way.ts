@@ -48,7 +48,9 @@ function surpriseOf(
     );
   const total = cause.is === 'absent-node' ? undefined : failing.find(isUnanswered);
   const { subject } = total ?? failing[0]!;
-  const visits = total ? affectedVisits([subject.id], false, situation) : [];
+  // A connection that has never been answered does not lead to its service, so the visits are found through its caller too.
+  const caller = situation.snapshot.services.find(({ name }) => name === total?.figures.from);
+  const visits = total ? affectedVisits([subject.id, caller?.id ?? subject.id], false, situation) : [];
   const effect = visits.length > 0 ? 'all' : 'some';
   return {
     is: 'requests',

@@ -87,11 +87,11 @@ describe('an address is named after what has it or last had it', () => {
   ])('%s keeps the address of a replaced task', async (_, gate) => {
     const reader = await swarmAfter(DNSRR, ...gate, ...REPLACE, CURL);
     expect(found(reader, 'request-failed')).toMatch(
-      /:80 \(an earlier task of shop\)\. gate\.1 still uses that address/,
+      /:80 \(an earlier task of shop\)\. gate\.1 still calls that address/,
     );
     await reader.play(CURL, CURL);
     expect(found(reader, 'requests-failing')).toMatch(
-      /\(an earlier task of shop\) fail\. gate still uses that address/,
+      /\(an earlier task of shop\) fail\. gate still calls that address/,
     );
   });
 
@@ -102,12 +102,12 @@ describe('an address is named after what has it or last had it', () => {
 
   test('nginx keeps the VIP of a service that was created again', async () => {
     const reader = await swarmAfter(shop(), ...nginx(), docker('service rm shop'), 'wait 15', shop(), CURL);
-    expect(found(reader, 'request-failed')).toMatch(/\(the former VIP of shop\)\. gate\.1 still uses/);
+    expect(found(reader, 'request-failed')).toMatch(/\(the former VIP of shop\)\. gate\.1 still calls/);
   });
 
   test('the VIP of a service without tasks is still its own', async () => {
     const reader = await swarmAfter(shop(), ...nginx(), docker('service scale -d shop=0'), 'wait 15', CURL);
-    expect(found(reader, 'request-failed')).toMatch(/:80 \(the VIP of shop\)\. (?!.*still uses)/);
+    expect(found(reader, 'request-failed')).toMatch(/:80 \(the VIP of shop\)\. (?!.*still calls)/);
   });
 
   test.each(['wget -T 5 -qO-', 'ping -c 1'])('%s goes to an old task', async (client) => {

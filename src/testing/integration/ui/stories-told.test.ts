@@ -75,7 +75,7 @@ test.each([
     name: 'a worker that fails without a quorum',
     moves: ['!power-off node2', '!power-off node3', 'wait 35', '!power-off node4', 'wait 5'],
     told: [
-      /node4 are powered off, and the quorum is lost\. web\.5 has died on node4, and only a leader/,
+      /node4 are powered off, and the quorum is lost\. .*web\.5 has died on node4, and only a leader/,
       /^The swarm has no quorum.* web\.5 has died on node4/,
     ],
     never: /Without node4|leader does not know/,

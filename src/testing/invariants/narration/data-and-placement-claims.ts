@@ -87,7 +87,10 @@ function placementClaims(surprise: PlacementSurprise, { truth, trace }: Observat
   // The restarts of failed tasks may lie in between, and are not counted.
   const isFirstAttempt = (one: TraceEvent): boolean => {
     const reason = trace.ofTask(idIn(one, 'task') ?? '', 'task.created')?.data.reasonCode;
-    return reason?.code !== 'replaces' || !['task-error', 'task-stopped', 'failed'].includes(reason.because.code);
+    return (
+      reason?.code !== 'replaces' ||
+      !['task-error', 'task-stopped', 'failed', 'failed-during-delay'].includes(reason.because.code)
+    );
   };
   const elsewhere = decisions.slice(0, total).filter((one) => !nodes.includes(one.data.node) && isFirstAttempt(one));
   return {
