@@ -9,10 +9,9 @@ import { causeOf, effectsOf } from '../findings/relations.ts';
 import { kindOf } from '../surprises/kinds.ts';
 import { type Candidate, isMoving, isOfStory, isWithoutQuorum, SOURCES } from './candidates.ts';
 import type { Moment, Topic } from './moment.ts';
-import { TIERS, type Tier } from './tiers.ts';
+import { TIERS } from './tiers.ts';
 
 export interface CaptionChoice {
-  tier: Tier;
   topic: Topic;
   /** The story whose controls the caption offers. A finding may stand in front of it. */
   story: StoryView | null;
@@ -28,10 +27,9 @@ export interface CaptionChoice {
 const NOTHING: Candidate = { tier: 'summary', since: 0, topic: { is: 'nothing' } };
 
 export function chooseCaption(moment: Moment): CaptionChoice {
-  const { tier, topic, takesSurprise } = bestOf(candidatesOf(moment));
+  const { topic, takesSurprise } = bestOf(candidatesOf(moment));
   const { story = null, surprises = [] } = moment;
   return {
-    tier,
     topic,
     story: ['story', 'finding'].includes(topic.is) ? story : null,
     told: toldBy(topic),

@@ -13,7 +13,7 @@ const LEARNING = 15 * SECOND;
 const UNDER_WAY = SECOND / 10;
 
 /** Returns what is wrong for the visitors now, without a word on its cause. */
-export const presentTrouble = (visitors: VisitorsView): Noticed | null =>
+const presentTrouble = (visitors: VisitorsView): Noticed | null =>
   acuteTrouble(visitors, null) ?? shortfall(visitors, 'lost', 'still-lost');
 
 export function noticedIn(visitors: VisitorsView, startedAt: Micros, endedAt: Micros, now: Micros): Noticed | null {
