@@ -314,7 +314,7 @@ export type AddressOwner =
   | { readonly is: 'task'; readonly name: string; readonly node: string }
   | { readonly is: 'container' | 'vip' | 'node' | 'balancer'; readonly name: string };
 
-/** What has an address now, and what last gave it up. */
+/** Names the current owner of an address, and its previous one. */
 export interface AddressOwners {
   readonly now: AddressOwner | null;
   readonly before: AddressOwner | null;

@@ -15,7 +15,7 @@ export interface Outline {
   trigger: EventRef;
   /** The latest command or fault in it. Null if it began by itself. */
   action: EventRef | null;
-  /** What was done, and to what. A story without any is never part of a joint story. */
+  /** Each command or fault, with the object that it affected. A story without any is never part of a joint story. */
   actions: StoryAction[];
   /** It was held up, and moves again by itself. Other stories that move come first. */
   isResumed?: boolean;

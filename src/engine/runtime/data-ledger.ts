@@ -21,7 +21,7 @@ interface Holder {
   serviceId: string;
   repository: string;
   startedAt: Micros;
-  /** What it held when it ended. Null while it is up. */
+  /** The container's data at its exit. It is null while the container is up. */
   held: Holdings | null;
   /** The records that init scripts created in an earlier container, whose data this one has taken over. */
   seeded?: RecordCounts | undefined;

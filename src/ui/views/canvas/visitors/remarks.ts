@@ -18,7 +18,7 @@ const WORST_FIRST: readonly Kind[] = [...ACUTE, 'lost', 'setup', 'works'];
 
 export const isTrouble = ({ kind }: Remark): boolean => kind === 'lost' || ACUTE.includes(kind);
 
-/** What the cluster adds to the visitors' own knowledge. */
+/** These facts come from the cluster's state, which the visitors cannot see. */
 export interface Circumstances {
   /** Says how long the queues are, which tells more than "is slow". */
   wait?: string | null;

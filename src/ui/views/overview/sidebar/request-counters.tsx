@@ -7,7 +7,7 @@ import { useRequestCount, useStepCount } from '../../../state/request-count.ts';
 import { LONG_QUEUE, totalOf } from '../../../state/task-loads.ts';
 import { useClientTimeout } from '../../canvas/controls/client-controls.tsx';
 
-/** What follows the two counts wraps out of sight if it does not fit. */
+/** The text after the two counts wraps out of sight if it does not fit. */
 export function RequestCounters(): JSX.Element | null {
   const [answered, failed] = [useRequestCount('answered'), useRequestCount('failed')];
   const isInStep = useStepCount(({ step }) => step !== null);
