@@ -182,7 +182,7 @@ test('it opens with a background request, and a request that the user sends then
   await network.stopFollowing();
   await expect(swarm.caption).toContainText('node4 received the request on port 80');
   const sentence = (await network.title.textContent())!;
-  await expect(network.view.locator('button[aria-current="true"]')).toContainText(/web\.\d/.exec(sentence)![0]);
+  await expect(network.view.locator('[data-highlight="subject"]')).toContainText(/web\.\d/.exec(sentence)![0]);
   await swarm.advance(10);
   await expect(network.title).toHaveText(sentence);
 

@@ -8,13 +8,12 @@ import { type Summary, summaryOf } from '../../../ui/features/inspector/summary.
 import { statusIn } from '../../../ui/state/service-status.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import type { TaskLook } from '../../../ui/views/canvas/task-condition.ts';
-import { routeModel } from '../../../ui/views/network/route-model.ts';
-import { withStoryTasks } from '../../../ui/views/network/story-model.ts';
 import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
 import { type SlotState, slotsOf } from '../../../ui/views/overview/sidebar/slots.ts';
 
 import { sceneOf } from '../../../ui/views/scheduler/scene.ts';
 import { after as play } from '../../fixtures/ui/after-moves.ts';
+import { networkOf } from '../../fixtures/ui/network.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
 const summaryFor = (snapshot: Snapshot, ref: ObjectRef): Summary => summaryOf(snapshot, inspect(snapshot, [], ref));
@@ -39,12 +38,11 @@ test.each<[TaskLook, string, string, SlotState, string, number]>([
   const task = snapshot.tasks.find(({ serviceId, machine }) => serviceId === service.id && machine === 'node4')!;
   const ref: ObjectRef = `task:${task.id}`;
   const isIt = (tile: { ref: ObjectRef }): boolean => tile.ref === ref;
-  const network = withStoryTasks(snapshot, routeModel(snapshot, snapshot.machines, null, { service }));
   const undecided = { subject: null, placement: null, decisions: [], isChosen: false, isPast: false };
   expect({
     overview: named(modelOf(snapshot).nodes, 'node4').tiles.find(isIt)?.look,
     map: named(new MapModeller().describe(snapshot).nodes, 'node4').tiles.find(isIt)?.look,
-    network: named(network.nodes, 'node4').tasks.find(isIt)?.condition?.look,
+    network: named(networkOf(snapshot).nodes, 'node4').tiles.find(isIt)?.look,
     scheduler: named(sceneOf(snapshot, snapshot, undecided, {}).nodes, 'node4').tiles.find(isIt)?.look,
     inspector: summaryFor(snapshot, ref).look,
   }).toEqual({ overview: look, map: look, network: look, scheduler: look, inspector: look });
@@ -86,8 +84,8 @@ describe('the inspector of a node', () => {
 
 test('the Network view takes the crown from a leader that has been replaced', async () => {
   const snapshot = await play('first-swarm', '!daemon-pause node1; 30');
-  const { nodes } = routeModel(snapshot, snapshot.machines, null, { service: undefined });
-  expect(nodes.filter(({ isLeader }) => isLeader).map(({ name }) => name)).toEqual([modelOf(snapshot).leader]);
+  const { nodes } = networkOf(snapshot);
+  expect(nodes.filter(({ tone }) => tone === 'leader').map(({ name }) => name)).toEqual([modelOf(snapshot).leader]);
 });
 
 test('Services counts the running containers that are drawn, even if the last manager has never heard of some', async () => {

@@ -6,9 +6,9 @@ import { labelCourse } from '../../../ui/views/canvas/request/label-course.ts';
 import { boxAround, packetShare, pointAt } from '../../../ui/views/canvas/request/story-marks.ts';
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
 import { followedModel } from '../../../ui/views/overview/model/followed-model.ts';
-import { boxOf, restShare, stepLine } from '../../../ui/views/overview/request/step-lines.ts';
 import { turned } from '../../../ui/views/parts/columns/frame.ts';
 import { serviceLooks } from '../../../ui/views/parts/columns/service-looks.ts';
+import { boxOf, restShare, stepLine } from '../../../ui/views/parts/wiring/step-lines.ts';
 import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';
 
 const SPACES = [

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { overlaps } from '../../../ui/state/geometry.ts';
-import { subjectServices } from '../../../ui/views/canvas/story-tasks.ts';
 import { labelsOf } from '../../../ui/views/overview/labels/label.ts';
 import { standingLabels } from '../../../ui/views/overview/labels/standing-labels.ts';
 import { bandOf, wallsOf } from '../../../ui/views/overview/layout/groups.ts';
@@ -111,15 +110,4 @@ test('a single manager has no Raft band, and a volume stands below the tasks of 
   const { tiles, fixtures, foot } = layout.cards.get('node2');
   expect(fixtures).toMatchObject([{ is: 'volume', isLarge: true }, { text: 'storage=fast' }]);
   expect(tiles.map(({ box }) => box.y + box.h <= foot.y)).toEqual([true, true]);
-});
-
-test("a story's services are those that lose a task", async () => {
-  const viewer = await Viewer.of(scenarioNamed('voting-app'));
-  await viewer.kill('node3');
-  await viewer.phase('heartbeats');
-  const ids = subjectServices(viewer.snapshot);
-  expect(viewer.snapshot.services.filter(({ id }) => ids.includes(id)).map(({ name }) => name)).toEqual([
-    'db',
-    'result',
-  ]);
 });

@@ -5,11 +5,11 @@ import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { moveOf } from '../../../course/format/move.ts';
 import { dropText } from '../../../ui/views/canvas/request/route-text.ts';
 import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
-import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
+import { networkOf } from '../../fixtures/ui/network.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
 /** Plays moves on three managers and two workers with six tasks of `web`. node1 leads. */
@@ -25,7 +25,7 @@ async function play(...moves: string[]) {
       return [role, ...notes.map(({ text, countdown }) => countdown ?? text)];
     },
     onMap: (name: string) => new MapModeller().describe(snapshot).nodes.find((node) => node.name === name)!,
-    network: () => routeModel(snapshot, snapshot.machines, null, { service: snapshot.services[0], port: 80 }).nodes,
+    network: () => networkOf(snapshot).nodes.map((node) => ({ ...node, problems: node.notes.map(({ text }) => text) })),
   };
 }
 
@@ -36,14 +36,16 @@ describe('a node that is cut off, and then has other faults', async () => {
   const page = await play(...cutOff, '!disk-full node4', '!port-close node4 9000/tcp', 'wait 60');
 
   test('is off the mesh in the Network view, with an old container', () => {
-    const [node1, , , node4, node5] = page.network();
-    expect(node4).toMatchObject({ isOffOverlay: true, tasks: [{ name: 'web.5', condition: { look: 'stranded' } }] });
-    expect(node4).toMatchObject({ conditions: ['cut-off', 'down'], problems: ['9000/tcp blocked'], isDead: false });
+    const [node1, node4, node5] = ['node1', 'node4', 'node5'].map((name) =>
+      page.network().find((node) => node.name === name),
+    );
+    expect(node4).toMatchObject({ isConnected: false, power: true, tiles: [{ name: 'web.5', look: 'stranded' }] });
+    expect(node4!.problems).toEqual(expect.arrayContaining(['Cut off', 'Blocked: 9000/tcp']));
     expect(node5).toMatchObject({
-      isOffOverlay: false,
-      tasks: [{ condition: { look: 'running' } }, { name: 'web.5', condition: { look: 'running' } }],
+      isConnected: true,
+      tiles: [{ look: 'running' }, { name: 'web.5', look: 'running' }],
     });
-    expect([node1!.problems, node5!.problems]).toEqual([[], []]);
+    expect([node1!.blockedPorts, node4!.blockedPorts]).toEqual([[], [9000]]);
   });
 
   test('is Down because of the cut, which also ended its task', async () => {
@@ -61,11 +63,11 @@ describe('a node that is cut off, and then has other faults', async () => {
 test('the Network view names single cuts, frozen daemons and blocked ports', async () => {
   const page = await play('!link-cut node1 node4', '!daemon-pause node5', '!port-close node2 80/tcp', 'wait 30');
   expect(page.network()).toMatchObject([
-    { problems: ['No link to node4'], isOffOverlay: false },
-    { problems: ['80/tcp blocked'], port: 'closed' },
-    { problems: [], port: 'open' },
-    { problems: ['No link to node1'] },
-    { problems: ['Daemon frozen'], conditions: ['down'], isOffOverlay: false },
+    { problems: ['No link to node4'], isConnected: true },
+    { problems: ['Blocked: 80/tcp'], blockedPorts: [80] },
+    { problems: [], blockedPorts: [] },
+    { isConnected: true },
+    { problems: ['Marked Down', 'Daemon frozen'], isConnected: true },
   ]);
 });
 
@@ -198,7 +200,7 @@ test('a host that is off or has left shows nothing of its earlier state', { tags
     'wait 30',
   );
   expect.soft(page.details(page.task('each', 'node4'))).not.toMatch(/Health|Container state/);
-  expect.soft(page.network()[4]).toMatchObject({ isOffOverlay: true });
+  expect.soft(page.network()[4]).toMatchObject({ isConnected: false });
   for (const node of ['node4', 'node5'])
     expect.soft(await page.why(`machine:${node}`, /Down/)).not.toContain('You cut');
 });

@@ -4,12 +4,9 @@ import { expect, test } from 'vitest';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import { blaming } from '../../../ui/views/canvas/failing-services.ts';
-import { publishedPorts } from '../../../ui/views/canvas/request/published-ports.ts';
-import { storyTasks } from '../../../ui/views/canvas/story-tasks.ts';
 import { isOvertaken } from '../../../ui/views/network/overtaken.ts';
-import { layoutRoute, overlayParts, riftOf } from '../../../ui/views/network/route-layout.ts';
-import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { NetworkWorld, outside } from '../../fixtures/network-world.ts';
+import { networkOf } from '../../fixtures/ui/network.ts';
 import { connect } from '../../saved-work/page-calls.ts';
 
 async function after(fault, seconds: number, start = 'first-swarm') {
@@ -18,30 +15,30 @@ async function after(fault, seconds: number, start = 'first-swarm') {
   await call({ call: 'fault', fault });
   await call({ call: 'advance', seconds });
   const { snapshot } = await call({ call: 'snapshot' });
-  const [service] = snapshot.services;
-  const layout = layoutRoute(routeModel(snapshot, snapshot.machines, null, { service }), null, 1300, 300);
+  const { nodes } = networkOf(snapshot);
   const tiles = workloadsOf(snapshot, new Map())[0]?.tiles.filter(({ isPlain }) => !isPlain);
-  return { snapshot, layout, news: tiles?.map(({ host, states }) => `${host}: ${states[0]}`) };
+  return { snapshot, nodes, news: tiles?.map(({ host, states }) => `${host}: ${states[0]}`) };
 }
 
 const kill = { kind: 'power-off', machine: 'node4' };
 
 test('a dead node loses its task, and the overlay network bypasses it', async () => {
-  const { layout, news } = await after(kill, 3);
+  const { nodes, news } = await after(kill, 3);
   expect(news).toEqual(['node4: Stopped']);
-  expect(overlayParts(layout)).toMatchObject({ gaps: [], bypasses: [expect.anything()] });
-});
-
-test('the views return to rest after the recap', async () => {
-  expect(storyTasks((await after(kill, 120)).snapshot)).toEqual([]);
+  expect(nodes.map(({ networks, balancer }) => networks.length > 0 && balancer !== undefined)).toEqual([
+    true,
+    true,
+    true,
+    false,
+    true,
+  ]);
 });
 
 test('the sides of a partition stand apart, and both are alive', async () => {
-  const { layout, news } = await after({ kind: 'partition', machine: 'node2', machines: ['node2', 'node4'] }, 3);
+  const { nodes, news } = await after({ kind: 'partition', machine: 'node2', machines: ['node2', 'node4'] }, 3);
   expect(new Set(news)).toEqual(new Set(['node2: Running, cut off', 'node4: Running, cut off']));
-  const [{ x }] = riftOf(layout)!;
-  expect(layout.nodes.filter(({ box }) => box.x > x).map(({ node }) => node.name)).toEqual(['node2', 'node4']);
-  expect(layout.nodes.some(({ node }) => node.isDead)).toBe(false);
+  expect(nodes.slice(3).map(({ name, island }) => `${name} ${island}`)).toEqual(['node2 1', 'node4 1']);
+  expect(nodes.every(({ balancer }) => balancer)).toBe(true);
 });
 
 test('only a failure on its path overtakes a request', () => {
@@ -58,10 +55,14 @@ test('only a failure on its path overtakes a request', () => {
 
 test('the routing mesh outlives the last manager', async () => {
   const { snapshot } = await after({ kind: 'power-off', machine: 'node1' }, 5, 'blog');
-  const { network, nodes } = routeModel(snapshot, snapshot.machines, null, publishedPorts(snapshot, [])[0]!);
-  expect(network?.isMesh).toBe(true);
-  expect(nodes.map(({ port }) => port)).toEqual(['closed', 'open', 'open']);
-  expect(nodes.flatMap(({ tasks }) => tasks)).toHaveLength(1);
+  const { subject, nodes } = networkOf(snapshot);
+  expect(subject.network).toBe('ingress');
+  expect(nodes.map(({ balancer }) => balancer?.destinations.length)).toEqual([
+    undefined,
+    expect.any(Number),
+    expect.any(Number),
+  ]);
+  expect(nodes.flatMap(({ tiles }) => tiles.filter(({ look }) => look === 'running'))).not.toEqual([]);
 });
 
 test('a task that is cut off and given up is not counted, and its replacement says that no node suits it', async () => {

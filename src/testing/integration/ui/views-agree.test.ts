@@ -8,8 +8,8 @@ import { taskCounts } from '../../../ui/state/running-count.ts';
 import { serviceStatus } from '../../../ui/state/service-status.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
-import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
+import { networkOf } from '../../fixtures/ui/network.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 import { taskOf, withNode } from '../../fixtures/ui/snapshots.ts';
 import { watchedSwarm } from '../../fixtures/ui/watched.ts';
@@ -42,9 +42,9 @@ const onMap = (snapshot: Snapshot, name: string) =>
 const workloadOf = (snapshot: Snapshot, name: string) =>
   workloadsOf(snapshot, new Map()).find((one) => one.name === name)!;
 const networkTasks = (snapshot: Snapshot, host: string) =>
-  routeModel(snapshot, snapshot.machines, null, { service: snapshot.services[0] })
+  networkOf(snapshot)
     .nodes.filter(({ name }) => name === host)
-    .flatMap(({ tasks }) => tasks);
+    .flatMap(({ tiles }) => tiles.filter(({ canBeKilled }) => canBeKilled));
 const sidebarCount = (snapshot: Snapshot) =>
   serviceStatus(snapshot.services[0]!, taskCounts(snapshot, snapshot.services[0]!)).count;
 const nodeSummary = (snapshot: Snapshot, name: string) =>

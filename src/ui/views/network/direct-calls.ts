@@ -4,7 +4,7 @@ import { addressOf } from '../../../diagnosis/requests/names.ts';
 import { type Route, routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { splitRef } from '../../state/rows.ts';
-import { type Call, hasFailed } from '../canvas/backends/calls.ts';
+import { type Call, callsOf, hasFailed } from '../canvas/backends/calls.ts';
 
 /** Oldest first. */
 const directRoutes = (snapshot: Snapshot): Route[] =>
@@ -13,7 +13,7 @@ const directRoutes = (snapshot: Snapshot): Route[] =>
     .map((flow) => routeOf(snapshot, flow))
     .filter(({ via, task }) => via === 'direct' && task);
 
-export const directCalls = (snapshot: Snapshot, service: string): Call[] =>
+const directCalls = (snapshot: Snapshot, service: string): Call[] =>
   directRoutes(snapshot)
     .filter((route) => route.service?.name === service)
     .map(({ flow, task }, index) => ({
@@ -27,7 +27,11 @@ export const directCalls = (snapshot: Snapshot, service: string): Call[] =>
       isNested: flow.within !== null,
     }));
 
-export const reachedAddress = ({ delivery }: Route): string | undefined => delivery && addressOf(delivery.after.dst);
+/** Returns the user's requests that have reached a task in the way that `route` does. */
+export const callsTo = (snapshot: Snapshot, service: string | undefined, route: Route | null): Call[] =>
+  service && route?.via === 'direct' ? directCalls(snapshot, service) : callsOf(snapshot);
+
+const reachedAddress = ({ delivery }: Route): string | undefined => delivery && addressOf(delivery.after.dst);
 
 /** For a request whose address led to no task, returns the last one that found a task there. */
 export const formerRoute = (snapshot: Snapshot, { via, task, flow }: Route): Route | undefined =>

@@ -1,4 +1,4 @@
-/** Leads through an example one step at a time, in a bar that leaves the picture in sight. */
+/** Leads through an example one step at a time, in a box that leaves the picture in sight. */
 
 import { t } from '@lingui/core/macro';
 import { Play, X } from 'lucide-react';
@@ -9,7 +9,7 @@ import { typeCommand } from '../../state/terminal-sessions.ts';
 import { causeFault } from '../../state/worker-client.ts';
 import { type ExampleStep, useExample } from './examples.ts';
 
-export function ExampleBar(): JSX.Element | null {
+export function ExampleBar({ className = '' }: { className?: string }): JSX.Element | null {
   const { example, step: index } = useExample();
   const [error, setError] = useState('');
   if (!example) return null;
@@ -29,9 +29,9 @@ export function ExampleBar(): JSX.Element | null {
   return (
     <section
       aria-label={t`Try it`}
-      className="mx-4 mb-1 flex flex-none items-center gap-x-3 rounded-control bg-accent-soft py-0.5 pr-1 pl-3 text-small"
+      className={`flex flex-none flex-wrap items-center justify-between gap-x-3 rounded-card bg-accent-soft py-1 pr-1 pl-2.5 text-small/4 ${className}`}
     >
-      <p aria-live="polite" className="flex min-w-0 flex-1 flex-wrap items-baseline gap-x-3">
+      <p aria-live="polite" className="flex min-w-0 flex-1 basis-44 flex-wrap items-baseline gap-x-3">
         <b>{example.title}</b>
         <span>{step ? step.text : example.conclusion}</span>
         {step && 'command' in step && <code className="text-caption break-all text-t2">{step.command}</code>}

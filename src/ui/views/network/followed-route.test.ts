@@ -1,16 +1,15 @@
 /** The Network view's pictures of each step of real stories. */
 import { expect, it } from 'vitest';
 import { stopOf } from '../../../protocol/request-story.ts';
+import { networkOf } from '../../../testing/fixtures/ui/network.ts';
 import { example, follow, stepSnapshots } from '../../../testing/fixtures/worker/following.ts';
 import type { Viewer } from '../../../testing/fixtures/worker/viewer.ts';
 import { followedAt } from '../../state/followed.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { pointAt } from '../canvas/request/story-marks.ts';
-import { followedModel } from './followed-model.ts';
+import { boxOf, restShare, stepLine } from '../parts/wiring/step-lines.ts';
 import { followedRoute, machineOf } from './followed-route.ts';
 import { mechanismAt, packetModel } from './packet-model.ts';
-import { layoutRoute } from './route-layout.ts';
-import { restShare, stepLines } from './step-lines.ts';
 
 const touches = ({ x, y, w, h }: Box, at: Point): boolean => at.x >= x && at.x <= x + w && at.y >= y && at.y <= y + h;
 
@@ -27,25 +26,20 @@ async function pictures(viewer: Viewer, command: string, host?: string): Promise
     for (const hop of later) expect(route.flow.hops, what).not.toContainEqual(hop);
     if (!step.receiver) expect(route.task, what).toBeNull();
 
-    const model = followedModel(snapshot, [], route, followed);
-    if (step.network) expect(model.network?.name, what).toBe(step.network);
     for (const width of [390, 640, 1366]) {
-      const layout = layoutRoute(model, route, width, 280);
-      const line = stepLines(layout, followed, route.entry)(step);
+      const { layout, subject } = networkOf(snapshot, { followed }, { width, height: width < 520 ? 460 : 300 });
+      if (step.kind === 'balance') expect(subject.network, what).toBe(step.network);
+      const line = stepLine(layout, story, step);
       expect(line, what).not.toEqual([]);
       if (step.isLost && width === 1366) {
-        const at = pointAt(line, restShare(layout, step, line));
-        const { box } = layout.nodes.find(({ node }) => node.name === machineOf(step.way.at(-1)!))!;
+        const at = pointAt(line, restShare(layout, story, step));
+        const { box } = layout.cards.get(machineOf(step.way.at(-1)!)!)!;
         expect([touches(box, at), touches({ ...box, x: box.x - 14, w: box.w + 28 }, at)], what).toEqual([false, true]);
       }
-      for (const end of [0, -1]) {
+      for (const end of step.way.length > 1 ? [0, -1] : []) {
         const place = step.way.at(end)!;
-        const node = layout.nodes.find((one) => one.node.name === machineOf(place));
-        const tile =
-          place.is === 'container' &&
-          step.way.length > 1 &&
-          node!.tasks.find(({ task }) => task.ref === place.ref)!.box;
-        expect(touches(tile || (node?.box ?? layout.client), line.at(end)!), `${what}, end ${end}`).toBe(true);
+        const box = boxOf(layout, place) ?? layout.cards.get(machineOf(place)!)!.box;
+        expect(touches(box, line.at(end)!), `${what}, end ${end}`).toBe(true);
       }
     }
 

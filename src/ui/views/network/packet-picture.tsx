@@ -7,18 +7,21 @@ import { ArrowRight, X } from 'lucide-react';
 import { type CSSProperties, type JSX, type ReactNode, useLayoutEffect, useState } from 'react';
 import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
-import { useCluster } from '../../state/cluster-store.ts';
 import { type Followed, onStoryTime } from '../../state/followed.ts';
-import { machineNamed } from '../../state/rows.ts';
+import { machineNamed, splitRef, taskWithId } from '../../state/rows.ts';
 import { BackendList, fitting } from '../canvas/backends/backend-list.tsx';
 import { backendsAt } from '../canvas/backends/backends.ts';
-import { objectProps } from '../canvas/objects/object-props.ts';
+import { useMeasure } from '../canvas/measure.ts';
 import { useNetworkColour } from '../canvas/request/network-colour.ts';
 import { PacketHeaders, Readability } from '../canvas/request/packet-headers.tsx';
 import { useShortNames } from '../canvas/task-names.ts';
+import { CardTile } from '../parts/columns/card-tile.tsx';
+import { diagramHandlers } from '../parts/columns/pointer.ts';
+import { allLooks } from '../parts/columns/service-looks.ts';
+import { TILE_SIZES } from '../parts/sizes.ts';
+import { lineWidth, tileFace } from '../parts/tile-face.ts';
+import { partyTile } from '../parts/wiring/parties.ts';
 import { type Crossing, TUNNEL_PARTS } from './crossing.ts';
-import { useHighlight } from './highlight.ts';
 import type { Mechanism, MechanismId } from './mechanisms.ts';
 import { mechanismAt, type PacketModel, packetModel } from './packet-model.ts';
 import './packet-picture.css';
@@ -79,7 +82,7 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
       <div />
       <div className="packet-lane">
         <Arrow />
-        <TaskTile route={route} />
+        <Server snapshot={snapshot} route={route} />
       </div>
       <div>{label('task')}</div>
     </div>
@@ -227,21 +230,19 @@ function MechanismLabel({ mechanism: { title, change, hint }, note, isCurrent, h
   );
 }
 
-function TaskTile({ route: { task, service } }: { route: Route }): JSX.Element | null {
-  const theme = useCluster((state) => state.theme);
-  const shorten = useShortNames();
-  const highlight = useHighlight();
-  if (!task) return null;
-  const { fill, edge, ink } = serviceIdentity(service?.hueIndex ?? NO_SERVICE, theme);
+function Server({ snapshot, route: { task, service } }: Pick<Props, 'snapshot' | 'route'>): JSX.Element | null {
+  const measure = useMeasure();
+  if (!task?.machine) return null;
+  const { kind, id } = splitRef(task.ref);
+  const container = kind === 'task' ? (taskWithId(snapshot, id)?.containerId ?? null) : id;
+  const party = { is: 'container', ...task, machine: task.machine, container, service: service?.id ?? null } as const;
+  const tile = { ...partyTile(party, snapshot, allLooks(snapshot)), ref: task.ref, canBeKilled: false };
+  const w = lineWidth(tile, measure);
+  const face = tileFace(tile, 'line', w, measure);
+  const box = { x: 0, y: 0, w, h: TILE_SIZES.line.height };
   return (
-    <button
-      type="button"
-      {...objectProps(task.ref)}
-      data-hint={t`The task that the request is for`}
-      style={{ background: fill, borderColor: edge, color: ink }}
-      className={`min-h-12 min-w-14 rounded-control border px-1.5 text-lens font-bold wrap-anywhere in-data-compact:text-small ${highlight(task.ref)}`}
-    >
-      {shorten(task.name)}
-    </button>
+    <div className="relative flex-none" style={{ width: w, height: box.h }} {...diagramHandlers}>
+      {face && <CardTile placed={{ tile, face, box }} origin={box} canKill={false} subject={[]} />}
+    </div>
   );
 }

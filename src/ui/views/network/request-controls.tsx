@@ -1,4 +1,4 @@
-/** The controls of the Network view: send a request, run an example, and pick which request is shown. */
+/** The view's row of controls: choose the level of detail and the request, run an example, and send a request. */
 import { t } from '@lingui/core/macro';
 import { FlaskConical, History, Send } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
@@ -9,16 +9,81 @@ import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { followRequest, useCanFollow } from '../../actions/follow-request.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
+import { TabList } from '../../components/tabs.tsx';
 import { timeText } from '../../narration/time-text.ts';
+import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { isLessonFigure } from '../../state/is-lesson-figure.ts';
+import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import type { PublishedPort } from '../canvas/request/published-ports.ts';
 import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
+import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
+import type { StageSplit } from '../parts/columns/use-stage.ts';
 import { examplesFor, useExample } from './examples.ts';
 import { useSender, useSendRequest } from './send-request.ts';
-import { newestFirst, useNetworkView } from './shown-request.ts';
+import { type Depth, newestFirst, useNetworkView } from './shown-request.ts';
+import type { Subject } from './subject.ts';
 
 const MAX_LISTED_REQUESTS = 40;
 const MAX_LISTED_NODES = 50;
+
+/** From the first width on, the row fits into the free lane above the cards. From the second on, every control has its label. */
+const ROW = { fits: 700, labelled: 980 } as const;
+
+interface Props {
+  snapshot: Snapshot;
+  subject: Subject;
+  machines: readonly MachineView[];
+  stage: StageSplit;
+  canSend: boolean;
+}
+
+/** On a phone, the row holds only the levels, and the view puts `RequestControls` under its picture. */
+export function Controls(props: Props): JSX.Element {
+  const { stage } = props;
+  const isPhone = useIsPhone();
+  const depth = useNetworkView((state) => state.depth);
+  const isInLane = depth === 'route' && stage.width >= ROW.fits && stage.picture.width >= stage.picture.height;
+  return (
+    <div
+      // It would take much of a phone's figure, in which the step has chosen already.
+      hidden={isPhone && isLessonFigure}
+      className={`z-10 flex flex-none flex-wrap items-center justify-end pr-3.5 phone:order-1 phone:px-2! phone:py-0.5 ${isInLane ? 'absolute inset-x-0 top-0' : ''}`}
+      style={{ paddingLeft: sidebarWidth(stage.width).margin }}
+    >
+      <TabList<Depth>
+        name={t`Level of detail`}
+        controls="network-depth"
+        tabs={[
+          { id: 'route', label: t`Client, node, task` },
+          { id: 'steps', label: t`VIP, DNS, VXLAN` },
+          { id: 'hops', label: t`Hop table` },
+        ]}
+        active={depth}
+        onChange={useNetworkView.getState().setDepth}
+        className="mr-auto phone:w-full"
+      />
+      {!isPhone && <RequestControls {...props} />}
+    </div>
+  );
+}
+
+export function RequestControls({ snapshot, subject, machines, stage, canSend }: Props): JSX.Element {
+  const { route, source, drawn, ports, port } = subject;
+  const isIconOnly = stage.width < ROW.labelled;
+  const story = source === 'followed' ? drawn!.story : null;
+  const shown = story?.exchanges[0]?.flow ?? (source === 'background' ? null : (route?.flow ?? null));
+  return (
+    <div className="flex flex-wrap items-center justify-end gap-x-1 phone:gap-x-0">
+      {route && (drawn || snapshot.network?.flows.length !== 0) && (
+        <RequestPicker {...{ snapshot, shown, isIconOnly }} openedAt={story?.ref.sentAt ?? route.flow.openedAt} />
+      )}
+      {canSend && <ExamplesMenu isIconOnly={isIconOnly} />}
+      {canSend && port && <SendControls machines={machines} ports={ports} port={port} />}
+      <FilterControl hasLabel={false} />
+    </div>
+  );
+}
 
 interface SendProps {
   machines: readonly MachineView[];
@@ -26,7 +91,7 @@ interface SendProps {
   port: PublishedPort;
 }
 
-export function SendControls({ machines, ports, port: { port } }: SendProps): JSX.Element | null {
+function SendControls({ machines, ports, port: { port } }: SendProps): JSX.Element | null {
   const sendRequest = useSendRequest();
   const chosen = useSender((state) => state.node);
   const machine = machines.find(({ name }) => name === chosen) ?? machines.find(({ power }) => power) ?? machines[0];
@@ -57,20 +122,21 @@ export function SendControls({ machines, ports, port: { port } }: SendProps): JS
     <>
       <Button
         variant="inviting"
+        size="small"
         icon={Send}
         tooltip={<span translate="no">curl {address}</span>}
         onClick={() => void sendRequest(node, port)}
       >
         {t`Send a request`}
       </Button>
-      <Menu sections={sections} tooltip={t`Send a request to another node or port`}>
+      <Menu variant="quiet" size="small" sections={sections} tooltip={t`Send a request to another node or port`}>
         {t`to ${address}`}
       </Menu>
     </>
   );
 }
 
-export function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Element {
+function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Element {
   const sections = (): MenuSection[] => {
     const { snapshot } = useCluster.getState();
     const items = (snapshot ? examplesFor(snapshot) : []).map((example) => ({
@@ -80,15 +146,22 @@ export function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Eleme
     return [{ items: items.length > 0 ? items : [{ label: t`This needs a swarm with a leader`, disabled: true }] }];
   };
   return (
-    <Menu icon={FlaskConical} aria-label={t`Try…`} sections={sections}>
+    <Menu variant="quiet" size="small" icon={FlaskConical} aria-label={t`Try…`} sections={sections}>
       {isIconOnly ? undefined : t`Try…`}
     </Menu>
   );
 }
 
-/** `shown` is null while the view shows the background traffic. */
-export function RequestPicker(props: { snapshot: Snapshot; shown: FlowView | null; openedAt: Micros }): JSX.Element {
-  const { shown, openedAt } = props;
+interface PickerProps {
+  snapshot: Snapshot;
+  /** Null while the view shows the background traffic. */
+  shown: FlowView | null;
+  openedAt: Micros;
+  isIconOnly: boolean;
+}
+
+function RequestPicker(props: PickerProps): JSX.Element {
+  const { shown, openedAt, isIconOnly } = props;
   const canFollow = useCanFollow();
   // The snapshot of a story's step lacks the requests that came later.
   const atRest = useRef(props.snapshot);
@@ -117,9 +190,17 @@ export function RequestPicker(props: { snapshot: Snapshot; shown: FlowView | nul
     return [{ selection: 'single', items: [...background, ...requests] }];
   };
   const time = timeText(openedAt, 0);
+  const label = shown ? t`Request at ${time}` : t`Background traffic at ${time}`;
   return (
-    <Menu variant="quiet" size="small" icon={History} tooltip={t`Choose the request to show`} sections={sections}>
-      {shown ? t`Request at ${time}` : t`Background traffic at ${time}`}
+    <Menu
+      variant="quiet"
+      size="small"
+      icon={History}
+      aria-label={label}
+      tooltip={t`Choose the request to show`}
+      sections={sections}
+    >
+      {isIconOnly ? undefined : label}
     </Menu>
   );
 }

@@ -4,8 +4,6 @@ import type { FlowOrigin } from '../../../protocol/network-view.ts';
 import { NetworkWorld, outside } from '../../../testing/fixtures/network-world.ts';
 import { endNotes, routeText } from '../canvas/request/route-text.ts';
 import { changeText, hopExplanation, hopTableText, hopTitle, inspectCommands } from './hop-text.ts';
-import { layoutRoute, pathOf } from './route-layout.ts';
-import { routeModel } from './route-model.ts';
 
 const shell: FlowOrigin = { kind: 'host', machine: 'node1' };
 
@@ -152,39 +150,6 @@ describe('the hops of a request through the routing mesh', () => {
   });
 });
 
-describe('the picture of a request', () => {
-  const { snapshot, route } = ask(cluster(), outside, 'node1', 8080);
-
-  it('shows the nodes on the route even if the filter hides them', () => {
-    expect(routeModel(snapshot, [], route, { service: undefined }).nodes.map(({ name }) => name)).toEqual([
-      'node1',
-      'node3',
-    ]);
-  });
-
-  it.each([390, 640, 1280])('leads to the chosen task among 200 nodes with 30 tasks each, %d px wide', (width) => {
-    const model = routeModel(snapshot, snapshot.machines, route, { service: undefined });
-    const filler = Array.from({ length: 30 }, (_, slot) => ({
-      ref: `task:${slot}` as const,
-      name: `web.${slot}`,
-      fullName: `web.${slot}`,
-      isGone: false,
-      condition: { look: 'running' as const, states: [] },
-    }));
-    const extra = Array.from({ length: 197 }, (_, index) => ({ ...model.nodes[1]!, name: `extra${index}` }));
-    const nodes = [...extra, ...model.nodes].map((node) => ({ ...node, tasks: [...filler, ...node.tasks] }));
-    const layout = layoutRoute({ ...model, nodes }, route, width, 250);
-    const target = layout.nodes.flatMap(({ tasks }) => tasks).find(({ task }) => task.ref === route.task?.ref)!;
-    expect(pathOf(layout, route).at(-1)).toEqual(target.approach.at(-1));
-    expect(layout.nodes.length + layout.moreNodes!.count).toBe(200);
-    for (const { box, tasks, more, node } of layout.nodes) {
-      expect(box.x + box.w).toBeLessThanOrEqual(width);
-      expect(tasks.length + more!.count).toBe(node.tasks.length);
-      expect(more!.box.y + more!.box.h).toBeLessThanOrEqual(box.y + box.h);
-    }
-  });
-});
-
 it('the hops of a retried request name the task of their own attempt, and the client as the sender', () => {
   const world = new NetworkWorld(4);
   world.service('web', { publish: ['8080:80'], replicas: 4 });
@@ -202,29 +167,12 @@ it('the hops of a retried request name the task of their own attempt, and the cl
 describe('the addresses in the picture', () => {
   it("shows that the mesh replaces the caller's address, and that host mode keeps it", () => {
     const world = cluster();
-    const client = 'from 192.168.99.101';
+    const client = 'source 192.168.99.101';
     expect(endNotes(ask(world, shell, 'node2', 8080).route)).toEqual({
       client,
-      task: expect.stringContaining('from 10.0.0.'),
+      task: expect.stringContaining('source 10.0.0.'),
     });
     expect(endNotes(ask(world, shell, 'node2', 9000).route)).toEqual({ client, task: client });
-  });
-
-  it('numbers the calls to an address from DNS, and keeps its task in sight once that is replaced', () => {
-    const world = cluster().service('peers', { networks: ['back'], mode: 'dnsrr', replicas: 2 });
-    const call = (host: string) => {
-      const { snapshot, route } = ask(world, world.within('job'), host, 80);
-      return routeModel(snapshot, snapshot.machines, route, { service: undefined });
-    };
-    expect(call('api').records).toEqual([]);
-    const saved = call('peers').records[0]!;
-    expect(call(saved).calls.map(({ number }) => number)).toEqual([1, 2]);
-    world.update('peers', (spec) => Object.assign(spec.TaskTemplate as object, { ForceUpdate: 1 }));
-    world.run(40);
-    const { nodes, records } = call(saved);
-    expect(records).toHaveLength(2);
-    expect(records).not.toContain(saved);
-    expect(nodes.flatMap(({ tasks }) => tasks).filter(({ isGone }) => isGone)).toMatchObject([{ address: saved }]);
   });
 });
 

@@ -20,6 +20,8 @@ import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
 import type { Moment } from '../canvas/marks/sprite.ts';
 import { PendingTray } from '../parts/columns/pending-tray.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
+import { NetworkLine, NetworkNames } from '../parts/wiring/networks.tsx';
+import { ClientLines } from '../parts/wiring/ports.tsx';
 import { OverviewCard } from './cards/overview-card.tsx';
 import { useTileMotion } from './cards/tile-motion.ts';
 import { ZoneFrames } from './cards/zone-frames.tsx';
@@ -32,13 +34,12 @@ import { OpenLeader } from './lane/open-leader.tsx';
 import type { Layout } from './layout/layout.ts';
 import { markFrame } from './marks/mark-frame.ts';
 import { CutTargets } from './networks/cut-targets.tsx';
-import { NetworkLine, NetworkNames } from './networks/networks.tsx';
-import { ClientLines, PortLabel } from './networks/ports.tsx';
+import { OverviewPort } from './networks/overview-port.tsx';
 import { useNodeInSight } from './node-in-sight.ts';
 import type { Subject } from './use-subject.ts';
 import './overview.css';
 
-const FollowedRequest = lazyWithRetry(() => import('./request/followed-request.tsx'));
+const FollowedRequest = lazyWithRetry(() => import('../parts/wiring/followed-request.tsx'));
 
 export function ClusterDiagram(props: { layout: Layout; measure: Measure; subject: Subject }): JSX.Element {
   const { layout, measure } = props;
@@ -98,7 +99,7 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
       </svg>
       <NetworkNames layout={layout} />
       {cards.flatMap((card) =>
-        card.ports.map((port) => <PortLabel key={`${card.node.name} ${port.numbers[0]}`} card={card} port={port} />),
+        card.ports.map((port) => <OverviewPort key={`${card.node.name} ${port.numbers[0]}`} card={card} port={port} />),
       )}
       {registry && (
         <p
@@ -116,7 +117,12 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
       <div ref={markers} aria-hidden="true" data-marks className="overview-flights" />
       {model.following && (
         <Suspense fallback={<div aria-busy="true" />}>
-          <FollowedRequest layout={layout} labels={labels} />
+          {model.following.isExcerpt && (
+            <p className="absolute leading-3 text-t2" style={{ left: layout.title.x, top: 4, width: layout.title.w }}>
+              {t`Only the parts that this request passes are shown.`}
+            </p>
+          )}
+          <FollowedRequest layout={layout} obstacles={labels.occupied} inset={layout.inset} />
         </Suspense>
       )}
     </div>

@@ -109,7 +109,7 @@ const portsOf = (snapshot: Snapshot, id: string): string =>
     .join(' ');
 
 /** Renders again only when the list has changed. */
-function useBackends({ name, service, machine, network }: ListId): { rows: Backend[]; address: string } {
+export function useBackends({ name, service, machine, network }: ListId): { rows: Backend[]; address: string } {
   const read = useMemo(() => {
     const id = { name, service, machine, network };
     let known = { rows: [] as Backend[], address: '' };

@@ -1,6 +1,7 @@
 /** Draws the followed request over a view: the numbered trail, and one labelled packet. The view supplies only the lines. */
 
 import { t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
 import { type JSX, useLayoutEffect, useRef, useState } from 'react';
 import { stopOf } from '../../../../protocol/request-story.ts';
 import { setPlaying } from '../../../actions/time-control.ts';
@@ -18,6 +19,7 @@ import { StepAddresses } from './step-addresses.tsx';
 import { packetLabel, placeName } from './step-labels.ts';
 import {
   boxAround,
+  hasNumber,
   type LineOf,
   NUMBER_SIZE,
   packetShare,
@@ -53,6 +55,10 @@ export default function RequestLayer(props: Props): JSX.Element {
   const isEarlier = (number: number): true | undefined =>
     (step.kind !== 'recap' && (number <= firstOwn || story.steps[number - 1]!.exchange !== step.exchange)) || undefined;
   const numbers = trail.map(({ numberAt }) => boxAround(numberAt, NUMBER_SIZE));
+  const dropText = (number: number): string =>
+    story.steps.slice(number).some((one) => hasNumber(one) && one.exchange === story.steps[number - 1]!.exchange)
+      ? t`An earlier attempt was lost here`
+      : t`The request stopped here`;
   return (
     <div data-request-layer={step.kind} style={size}>
       <svg aria-hidden="true" {...size}>
@@ -70,6 +76,7 @@ export default function RequestLayer(props: Props): JSX.Element {
       {trail.map(({ number, numberAt: { x, y }, step }) => (
         <span key={number} data-step-number={step.kind} data-earlier={isEarlier(number)} style={{ left: x, top: y }}>
           {number}
+          {step.kind === 'drop' && <X role="img" aria-label={dropText(number)} strokeWidth={3.5} />}
         </span>
       ))}
       {line.length > 0 && <Packet key={index} {...props} line={line} obstacles={[...obstacles, ...numbers]} />}

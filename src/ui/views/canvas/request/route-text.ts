@@ -75,7 +75,7 @@ export function endNotes({ flow, via, attempt, delivery }: Route): { client: str
       task: t`${count} messages, one connection`,
     };
   if (!delivery || (via !== 'mesh' && via !== 'host-port')) return null;
-  const from = (address: string): string => address && t`from ${address}`;
+  const from = (address: string): string => address && t`source ${address}`;
   return { client: from(addressOf(attempt[0]!.after.src)), task: from(addressOf(delivery.after.src)) };
 }
 

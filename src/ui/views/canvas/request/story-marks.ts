@@ -47,27 +47,37 @@ export interface TrailSetting {
   obstacles?: readonly Box[];
   /** Returns the share of its line at which the packet rests, or is dropped. */
   restAt?: (step: RequestStep) => number;
+  /** Returns the point for a step's number, if the view has drawn a place for it. */
+  numberAt?: (step: RequestStep) => Point | undefined;
 }
 
-/** Returns the steps before `index`. A number moves along its line, or else beside it, to where it covers nothing. */
+/** An answer takes its question's way back, on which its number would stand out of order. */
+export const hasNumber = ({ kind }: RequestStep): boolean => kind !== 'reply' && kind !== 'recap';
+
+/** Returns the numbered steps before `index`. A number moves along its line, or else beside it, to where it covers nothing. */
 export function trailOf(
   { steps }: RequestStory,
   index: number,
   lineOf: LineOf,
-  { obstacles = [], restAt }: TrailSetting = {},
+  { obstacles = [], restAt, numberAt }: TrailSetting = {},
 ): TrailPart[] {
   const parts: TrailPart[] = [];
   const taken = [...obstacles];
   const isFree = (box: Box): boolean => !taken.some((other) => overlaps(other, box));
   for (const [position, step] of steps.slice(0, index).entries()) {
-    const line = lineOf(step);
+    const line = hasNumber(step) ? lineOf(step) : [];
     if (line.length === 0) continue;
     const share = packetShare(step, step.endMs, restAt?.(step));
     const atEnd = step.kind === 'drop' || step.kind === 'balance' ? [1] : [];
     const along = [...atEnd, 0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82].map((part) =>
       boxAround(pointAt(line, share * part), NUMBER_SIZE),
     );
-    const box = along.find(isFree) ?? [...around(along[0]!, 44, 88)].find(isFree) ?? along[0]!;
+    const given = numberAt?.(step);
+    const isTaken = parts.some((part) => part.numberAt.x === given?.x && part.numberAt.y === given.y);
+    const box =
+      given && !isTaken
+        ? boxAround(given, NUMBER_SIZE)
+        : (along.find(isFree) ?? [...around(along[0]!, 44, 88)].find(isFree) ?? along[0]!);
     taken.push(box);
     parts.push({ step, line, share, number: position + 1, numberAt: { x: box.x + box.w / 2, y: box.y + box.h / 2 } });
   }

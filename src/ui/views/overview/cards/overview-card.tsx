@@ -1,7 +1,7 @@
 /** A node's card in the Overview, with its tasks and its fixtures. */
 
 import { t } from '@lingui/core/macro';
-import type { CSSProperties, JSX } from 'react';
+import type { JSX } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { toggleDrawing, useDrawings } from '../../../state/drawings.ts';
 import { boxStyle } from '../../canvas/geometry.ts';
@@ -9,6 +9,7 @@ import { CardTile, Headings } from '../../parts/columns/card-tile.tsx';
 import { useHighlight } from '../../parts/highlight.ts';
 import { TaskQueue } from '../../parts/load-marks.tsx';
 import { NodeCard } from '../../parts/node-card.tsx';
+import { wellStyle } from '../../parts/wiring/wired-layout.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import { CardFoot } from './card-foot.tsx';
 import './cards.css';
@@ -21,18 +22,12 @@ interface Shared {
 
 export function OverviewCard({ card, layout, ...shared }: Shared & { card: Card; layout: Layout }): JSX.Element {
   const { node, box, head, foot, queue } = card;
-  const { isSideways, tasksEnd, lanes, model } = layout;
   const ref: ObjectRef = `machine:${node.name}`;
   const isOpen = useDrawings(({ leader }) => leader !== undefined);
   const opening = {
     'aria-label': t`Look inside the leader`,
     'aria-expanded': isOpen,
     onClick: () => toggleDrawing('leader'),
-  };
-  // The networks run through a well at the card's far end.
-  const well = {
-    '--split': `${tasksEnd + 3 - (isSideways ? box.x : box.y)}px`,
-    '--split-towards': isSideways ? 'to right' : undefined,
   };
   return (
     <NodeCard
@@ -41,8 +36,8 @@ export function OverviewCard({ card, layout, ...shared }: Shared & { card: Card;
       highlight={useHighlight(ref) ?? (shared.subject.includes(ref) ? 'subject' : undefined)}
       canKill={shared.canKill}
       data-off={!node.power || undefined}
-      badgeButton={node.tone === 'leader' && !model.following ? opening : undefined}
-      style={{ ...boxStyle(box), ...(lanes.size > 0 && (well as CSSProperties)) }}
+      badgeButton={node.tone === 'leader' && !layout.model.following ? opening : undefined}
+      style={{ ...boxStyle(box), ...wellStyle(layout, box) }}
     >
       <Headings headings={card.headings} origin={box} />
       {card.tiles.map((placed) => (

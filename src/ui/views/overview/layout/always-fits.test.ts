@@ -8,8 +8,8 @@ import { taskOf, withMachine, withNode } from '../../../../testing/fixtures/ui/s
 import { importSource } from '../../../../tooling/import-source.mjs';
 import { translation } from '../../../../tooling/site/translation.mjs';
 import { overlaps } from '../../../state/geometry.ts';
+import { wireOf } from '../../parts/wiring/ways.ts';
 import { partsOf } from '../labels/standing-labels.ts';
-import { wireOf } from './routes.ts';
 
 /** The picture's size in each supported window, after any magnification. */
 const WINDOWS = {

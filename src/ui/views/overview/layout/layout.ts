@@ -1,35 +1,27 @@
 /** Lays out the Overview: a pure function from the model and the stage to boxes. `frameOf` places the nodes, and this fills them. */
 
 import type { Box } from '../../../state/geometry.ts';
-import { type CardHead, cardHeads } from '../../parts/card-head.ts';
-import type { Heading } from '../../parts/columns/crowded-tiles.ts';
+import { cardHeads } from '../../parts/card-head.ts';
 import { fillEvenly, fillRoom } from '../../parts/columns/fill.ts';
-import { type Frame, frameOf, type Space } from '../../parts/columns/frame.ts';
-import { type PlacedTile, sharedQueue, type TileRoom } from '../../parts/columns/tiles.ts';
+import { frameOf, type Space } from '../../parts/columns/frame.ts';
+import { sharedQueue, type TileRoom } from '../../parts/columns/tiles.ts';
 import { placeTray, type Tray } from '../../parts/columns/tray.ts';
 import { TARGET, TILE_SIZES } from '../../parts/sizes.ts';
+import { placePorts } from '../../parts/wiring/port-boxes.ts';
+import { innerSize, railsOf, type WiredCard, type WiredLayout } from '../../parts/wiring/wired-layout.ts';
 import type { NodeModel, OverviewModel } from '../model/model.ts';
 import { type Fixture, fixturesOf } from './fixtures.ts';
-import { type PlacedPort, placePorts } from './ports.ts';
 
-export interface Card {
+export interface Card extends WiredCard {
   node: NodeModel;
-  box: Box;
-  head: CardHead;
-  tiles: PlacedTile[];
-  headings: Heading[];
   /** The room for one queue of all its tasks, if they are too small for their own. */
   queue: Box | null;
-  /** The networks for which it has a rail, innermost first, and the distance between them. Squares have no rails. */
-  rails: string[];
-  railPitch: number;
   fixtures: Fixture[];
   /** The box of its fixtures. */
   foot: Box;
-  ports: PlacedPort[];
 }
 
-export interface Layout extends Frame {
+export interface Layout extends WiredLayout {
   model: OverviewModel;
   cards: Map<string, Card>;
   tray: Tray | null;
@@ -37,17 +29,12 @@ export interface Layout extends Frame {
   inset: number;
 }
 
-/** Up to this many networks have the same rail in every card. */
-const FEW_NETWORKS = 3;
-
 /** Returns null if the cluster needs the map. The tasks of `subject` keep their names in a crowded node. */
 export function layoutOverview(model: OverviewModel, space: Space, subject: readonly string[] = []): Layout | null {
   const frame = frameOf(model, space);
   if (!frame) return null;
   const { boxes, form, isSideways, tasksEnd, title, openLeader } = frame;
-  const [first = { x: 0, y: 0, w: 0, h: 0 }] = boxes;
-  const inner = isSideways ? { w: tasksEnd - first.x, h: first.h } : { w: first.w, h: tasksEnd - first.y };
-  const heads = cardHeads(model.nodes, form, inner, space.measure);
+  const heads = cardHeads(model.nodes, form, innerSize(frame), space.measure);
   const kept = model.following?.passed ?? subject;
   const filled = (node: NodeModel, index: number, least: number): Filling => {
     const [box, { body }] = [boxes[index]!, heads[index]!];
@@ -81,11 +68,7 @@ interface Setting extends Pick<Layout, 'model' | 'isSideways'>, Pick<Space, 'mea
 
 /** The fixtures leave room for one row of tasks. A volume is drawn large unless that costs the tasks a size. */
 function fill(node: NodeModel, body: Box, leastStep: number, { model, isSideways, kept, measure }: Setting): Filling {
-  const ids = model.networks.map(({ id }) => id);
-  const isOwn = (id: string): boolean => node.tiles.some(({ networks }) => networks.includes(id));
-  const rails = ids.length <= FEW_NETWORKS && body.w >= 100 && body.h >= 50 ? ids : ids.filter(isOwn);
-  const railPitch = !isSideways && body.w >= 150 && rails.length <= FEW_NETWORKS ? 8 : 5;
-  const railRoom = rails.length > 0 ? rails.length * railPitch + (isSideways ? 0 : -1) : 0;
+  const { rails, railPitch, room: railRoom } = railsOf(node, body, model, isSideways);
   const leastForTasks = node.tiles.length > 0 ? TILE_SIZES.line.height + (isSideways ? 0 : 2) : 0;
   const plans = [true, false].map((isRoomy) => {
     const w = body.w - (isSideways ? 0 : railRoom);

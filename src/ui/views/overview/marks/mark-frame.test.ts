@@ -3,9 +3,10 @@ import type { RequestView } from '../../../../protocol/network-view.ts';
 import type { MessageView } from '../../../../protocol/snapshot.ts';
 import { layoutOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
 import { messageOf, withMachine } from '../../../../testing/fixtures/ui/snapshots.ts';
+import { portPoint } from '../../parts/wiring/ways.ts';
 import { standingLabels } from '../labels/standing-labels.ts';
 import { footOf } from '../layout/arcs.ts';
-import { portPoint, requestRoute } from '../layout/routes.ts';
+import { requestRoute } from '../layout/routes.ts';
 import { markFrame } from './mark-frame.ts';
 
 const cluster = testCluster(3, 2, web(5));

@@ -8,45 +8,32 @@ import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
 import { isOfSession } from '../../../../protocol/highlight.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { eventsUpTo, firstEventAt } from '../../../state/event-log.ts';
-import { machineNamed, nodeOfMachine } from '../../../state/rows.ts';
+import { machineNamed } from '../../../state/rows.ts';
 import { loadsOn } from '../../../state/task-loads.ts';
 import { dispatcherOf } from '../../canvas/dispatcher-of.ts';
-import { isOffOverlay } from '../../canvas/node-problems.ts';
-import { isAlive } from '../../canvas/node-status.ts';
 import { type Shown, tilesByMachine } from '../../parts/columns/node-tiles.ts';
-import { type ColumnNode, type ColumnPlan, columnPlan } from '../../parts/columns/plan.ts';
+import { type ColumnPlan, columnPlan } from '../../parts/columns/plan.ts';
 import type { Detail, ServiceLook, Tile } from '../../parts/tile.ts';
+import { type WiredNode, wiredNode } from '../../parts/wiring/wired-node.ts';
 import { type Capacity, capacityOf, waitingForRoom } from './capacity.ts';
 import { cardDetails, tileDetails, tokenDetails } from './details.ts';
 import { type Holdings, holdingsOf } from './holdings.ts';
 import { type Loop, loopOf } from './loop.ts';
 import { type NamedMark, namedMarks } from './named-marks.ts';
-import { isOn, type Ports, portsOf } from './networks.ts';
 import { type Passage, passageOf } from './passage.ts';
 import { type RaftModel, raftOf } from './raft-model.ts';
 import { type Rank, ranksOf } from './ranking.ts';
 import { imageText, transferOf } from './registry.ts';
 import { fatalSilence, lostRelay, type Session, sessionOf } from './sessions.ts';
 
-export interface NodeModel extends ColumnNode, Ports {
-  address: string;
-  isInSwarm: boolean;
+export interface NodeModel extends WiredNode {
   session: Session | null;
   rank: Rank | null;
   holdings: Holdings;
   details: Detail[];
-  /** Clients can reach it. */
-  isReachable: boolean;
-  /** Its overlay traffic can reach most other nodes. */
-  isConnected: boolean;
   capacity: Capacity | null;
-  tiles: Tile[];
-  /** The ids of the networks that it is on. */
-  networks: string[];
   /** It has enough tasks with a CPU cost to use all its cores. */
   mayFillCores: boolean;
-  /** The ports that a followed request dials here, published or not. */
-  dialledPorts?: number[];
 }
 
 interface Following {
@@ -112,7 +99,6 @@ export function overviewModel(
   let earlier: readonly TraceEvent[] | undefined;
   const past = (): readonly TraceEvent[] => (earlier ??= eventsUpTo(events, eventCount));
   const plan = columnPlan(snapshot, shown.machines, asked);
-  const { islands, networks } = plan;
   const leader = dispatcherOf(snapshot);
   const topics = snapshot.highlights?.map(({ topic }) => topic) ?? [];
   const isSending =
@@ -129,18 +115,13 @@ export function overviewModel(
   const waiting = waitingForRoom(snapshot);
   const nodes = plan.nodes.map((column): NodeModel => {
     const machine = machineNamed(snapshot, column.name)!;
-    const { name, address, power } = machine;
-    const node = nodeOfMachine(snapshot, name);
+    const { name } = machine;
     const transfer = asked.registry === undefined ? '' : transferOf(machine, snapshot, past());
-    const isInSwarm = machine.swarm !== 'inactive' || (!power && node !== undefined);
-    const own = tiles.get(name) ?? [];
     const session = sessionOf(machine, column, leader, snapshot);
     if (session && asked['node-heartbeat'] !== undefined) session.missed ??= fatalSilence(name, snapshot, past());
     if (session && isSending) session.lostRelay = lostRelay(name, snapshot, recent);
     return {
-      ...column,
-      address,
-      isInSwarm,
+      ...wiredNode(column, tiles.get(name) ?? [], plan, snapshot),
       session,
       rank: ranks.get(name) ?? null,
       holdings: holdingsOf(machine, snapshot, recent, asked.certificate !== undefined),
@@ -149,14 +130,8 @@ export function overviewModel(
         ...(asked.token === undefined ? [] : tokenDetails(machine, past())),
         ...(transfer ? [{ text: transfer }] : []),
       ],
-      isReachable: isAlive(machine) && machine.cable,
-      // An island's networks end at its shore, and work within it.
-      isConnected: !isOffOverlay(islands.length > 0 ? { ...snapshot, links: [] } : snapshot, machine),
       capacity: capacityOf(machine, snapshot, waiting),
-      tiles: own,
-      networks: networks.flatMap((one) => (isInSwarm && isOn(one, machine, own, snapshot) ? one.id : [])),
       mayFillCores: loadsOn(snapshot, machine).length >= Math.max(1, machine.cpus),
-      ...portsOf(machine, snapshot),
     };
   });
   const showsComponents = asked.leader !== undefined;

@@ -11,8 +11,8 @@ import { openDrawing } from '../../../state/drawings.ts';
 import { addressText, BackendStrip } from '../../canvas/backends/backend-strip.tsx';
 import { stripHeight } from '../../canvas/backends/strip-size.ts';
 import { type ListId, subjectOf } from '../../canvas/backends/subject.ts';
+import { level, onFarEdge } from '../../parts/wiring/ways.ts';
 import type { Layout } from '../layout/layout.ts';
-import { level, onFarEdge } from '../layout/routes.ts';
 import { closeList, useListPort } from './open-backends.ts';
 
 const MOST_NODES = 48;

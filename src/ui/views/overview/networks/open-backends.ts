@@ -11,8 +11,8 @@ import { closeDrawing, openDrawing, useDrawings } from '../../../state/drawings.
 import { useGuide } from '../../../state/guide.ts';
 import { callsOf } from '../../canvas/backends/calls.ts';
 import { findList, type ListId, subjectOf } from '../../canvas/backends/subject.ts';
+import { type PlacedPort, portOf } from '../../parts/wiring/port-boxes.ts';
 import type { Card } from '../layout/layout.ts';
-import { type PlacedPort, portOf } from '../layout/ports.ts';
 
 /** Two typed requests that one load balancer spreads within this time open its list unasked. No timer closes it, since that would resize the cards. */
 const REPEATED_WITHIN: Micros = 60_000_000;

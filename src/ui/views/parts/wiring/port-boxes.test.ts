@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { placePorts, portBox } from './ports.ts';
+import { placePorts, portBox } from './port-boxes.ts';
 
 const node = { ports: [8080, 32768, 32769], hostPorts: [32768, 32769] };
 const card = (w) => ({ x: 0, y: 0, w, h: 200 });

@@ -7,12 +7,12 @@ import { Tooltip } from '../../../components/tooltip.tsx';
 import { networkColour } from '../../../look/network-colour.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { type Polyline, pathOf } from '../../canvas/geometry.ts';
-import { turned } from '../../parts/columns/frame.ts';
-import type { NetworkModel } from '../../parts/columns/networks.ts';
-import { useFollowedNetworks, useHighlight } from '../../parts/highlight.ts';
-import { Term } from '../../parts/term.tsx';
-import type { Card, Layout } from '../layout/layout.ts';
-import { level, wireOf } from '../layout/routes.ts';
+import { turned } from '../columns/frame.ts';
+import type { NetworkModel } from '../columns/networks.ts';
+import { useFollowedNetworks, useHighlight } from '../highlight.ts';
+import { Term } from '../term.tsx';
+import { level, wireOf } from './ways.ts';
+import type { WiredCard, WiredLayout } from './wired-layout.ts';
 import './networks.css';
 
 /** An upright lane begins this far before the first card. */
@@ -25,7 +25,7 @@ function networkHint({ name, position }: NetworkModel): string {
 }
 
 /** Returns the lane's stretch through a card. It reaches halfway to a neighbour on the same side of a partition. */
-function stretchOf(layout: Layout, cards: readonly Card[], index: number, lane: number): Polyline {
+function stretchOf(layout: WiredLayout, cards: readonly WiredCard[], index: number, lane: number): Polyline {
   const [before, own, after] = [-1, 0, 1].map((step) => {
     const card = cards[index + step];
     return card?.node.island === cards[index]!.node.island ? turned(layout, card.box) : undefined;
@@ -35,28 +35,28 @@ function stretchOf(layout: Layout, cards: readonly Card[], index: number, lane: 
   return ends.map((end) => turned(layout, { x: end, y: lane }));
 }
 
-export function NetworkLine({ layout, network }: { layout: Layout; network: NetworkModel }): JSX.Element {
+export function NetworkLine({ layout, network }: { layout: WiredLayout; network: NetworkModel }): JSX.Element {
   const { id, name, position } = network;
   const theme = useCluster((state) => state.theme);
   const highlight = useHighlight(`network:${id}`);
   const followed = useFollowedNetworks();
   const cards = [...layout.cards.values()];
   const lane = layout.lanes.get(id)!;
-  const isOn = ({ node }: Card): boolean => node.networks.includes(id);
+  const isOn = ({ node }: WiredCard): boolean => node.networks.includes(id);
   const [joined, broken] = [true, false].map((works) =>
     cards.filter((card) => isOn(card) && card.node.isConnected === works),
-  ) as [Card[], Card[]];
-  const stretches = (some: readonly Card[]): string =>
+  ) as [WiredCard[], WiredCard[]];
+  const stretches = (some: readonly WiredCard[]): string =>
     some.map((card) => pathOf(stretchOf(layout, cards, cards.indexOf(card), lane))).join('');
-  const wiresOf = (card: Card): Polyline[] =>
+  const wiresOf = (card: WiredCard): Polyline[] =>
     card.rails.includes(id)
       ? card.tiles.map((placed) => wireOf(layout, card, placed, id)).filter((wire) => wire !== null)
       : [];
-  const stubsOf = ({ ports }: Card): Polyline[] =>
+  const stubsOf = ({ ports }: WiredCard): Polyline[] =>
     position === 'ingress'
       ? ports.flatMap((port) => (port.mode === 'ingress' ? [[port, level(layout, port, lane)]] : []))
       : [];
-  const inside = (some: readonly Card[]): string =>
+  const inside = (some: readonly WiredCard[]): string =>
     some
       .flatMap((card) => [...wiresOf(card), ...stubsOf(card)])
       .map(pathOf)
@@ -81,7 +81,7 @@ export function NetworkLine({ layout, network }: { layout: Layout; network: Netw
         data-skips={passed.map(({ node }) => node.name).join(' ')}
         d={lead + stretches(cards.some(isOn) ? passed : cards)}
       />
-      <path data-lane data-hint={networkHint(network)} d={stretches(joined)} />
+      <path data-lane data-shows={`overlay:${name}`} data-hint={networkHint(network)} d={stretches(joined)} />
       <path data-wires data-hint={t`A connection to the network ${name}`} d={inside(joined)} />
       <path data-wires="sockets" d={sockets.join('')} />
       {broken.length > 0 && (
@@ -95,7 +95,7 @@ export function NetworkLine({ layout, network }: { layout: Layout; network: Netw
   );
 }
 
-export function NetworkNames({ layout: { names, model, isSideways } }: { layout: Layout }): JSX.Element[] {
+export function NetworkNames({ layout: { names, model, isSideways } }: { layout: WiredLayout }): JSX.Element[] {
   const theme = useCluster((state) => state.theme);
   const followed = useFollowedNetworks();
   return names.map(({ id, text, x, y }) => {

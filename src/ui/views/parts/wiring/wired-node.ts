@@ -1,13 +1,16 @@
-/** Tells which networks a node is on, and which ports it publishes. */
+/** Describes a node with its tasks, the networks that it is on and the ports that it publishes. */
 
 import { isOutOfContact } from '../../../../diagnosis/facts/actual-state.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { openHostPorts } from '../../../state/host-ports.ts';
-import { nodeWithId } from '../../../state/rows.ts';
-import type { NetworkModel } from '../../parts/columns/networks.ts';
-import type { Tile } from '../../parts/tile.ts';
+import { machineNamed, nodeOfMachine, nodeWithId } from '../../../state/rows.ts';
+import { isOffOverlay } from '../../canvas/node-problems.ts';
+import { isAlive } from '../../canvas/node-status.ts';
+import type { NetworkModel } from '../columns/networks.ts';
+import type { ColumnNode, ColumnPlan } from '../columns/plan.ts';
+import type { Tile } from '../tile.ts';
 
-export interface Ports {
+interface Ports {
   ports: number[];
   /** Those of `ports` that are published in host mode and bypass the routing mesh. */
   hostPorts: number[];
@@ -15,19 +18,48 @@ export interface Ports {
   lackingPorts: number[];
 }
 
+export interface WiredNode extends ColumnNode, Ports {
+  address: string;
+  isInSwarm: boolean;
+  /** Clients can reach it. */
+  isReachable: boolean;
+  /** Its overlay traffic can reach most other nodes. */
+  isConnected: boolean;
+  /** The TCP ports that its firewall closes. */
+  blockedPorts: number[];
+  tiles: Tile[];
+  /** The ids of the networks that it is on. */
+  networks: string[];
+  /** The ports that the request in the picture dials here, published or not. */
+  dialledPorts?: number[];
+}
+
+export function wiredNode(column: ColumnNode, tiles: Tile[], plan: ColumnPlan, snapshot: Snapshot): WiredNode {
+  const machine = machineNamed(snapshot, column.name)!;
+  const { name, address, power, swarm, cable } = machine;
+  const isInSwarm = swarm !== 'inactive' || (!power && nodeOfMachine(snapshot, name) !== undefined);
+  return {
+    ...column,
+    address,
+    isInSwarm,
+    isReachable: isAlive(machine) && cable,
+    // An island's networks end at its shore, and work within it.
+    isConnected: !isOffOverlay(plan.islands.length > 0 ? { ...snapshot, links: [] } : snapshot, machine),
+    blockedPorts: machine.closedPorts.flatMap(({ port, protocol }) => (protocol === 'tcp' ? port : [])),
+    tiles,
+    networks: plan.networks.flatMap((one) => (isInSwarm && isOn(one, machine, tiles, snapshot) ? one.id : [])),
+    ...portsOf(machine, snapshot),
+  };
+}
+
 /** Every node is on the ingress network. It joins another only while it has a container there. */
-export function isOn(
-  { id, position }: NetworkModel,
-  host: MachineView,
-  tiles: readonly Tile[],
-  snapshot: Snapshot,
-): boolean {
+function isOn({ id, position }: NetworkModel, host: MachineView, tiles: readonly Tile[], snapshot: Snapshot): boolean {
   if (!host.power) return false;
   if (position === 'ingress' || tiles.some(({ networks }) => networks.includes(id))) return true;
   return snapshot.network?.overlays.some(({ machine, network }) => machine === host.name && network === id) ?? false;
 }
 
-export function portsOf(machine: MachineView, snapshot: Snapshot): Ports {
+function portsOf(machine: MachineView, snapshot: Snapshot): Ports {
   const { services, network, tasks } = snapshot;
   const isReported = machine.known === 'node';
   // Whether a real node that is Down still listens is unknown.

@@ -7,45 +7,56 @@ import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { LOST_AT } from '../../canvas/marks/mark.ts';
 import { boxAround, usualRest } from '../../canvas/request/story-marks.ts';
-import { turned } from '../../parts/columns/frame.ts';
-import type { PlacedTile } from '../../parts/columns/tiles.ts';
-import { isTileOf } from '../../parts/tile.ts';
-import { shoresOf } from '../layout/groups.ts';
-import type { Card, Layout } from '../layout/layout.ts';
-import { portBox, portOf } from '../layout/ports.ts';
-import { level, onFarEdge, placedWith, portPoint, wayFrom } from '../layout/routes.ts';
+import { turned } from '../columns/frame.ts';
+import type { PlacedTile } from '../columns/tiles.ts';
+import { isTileOf } from '../tile.ts';
+import { portBox, portOf } from './port-boxes.ts';
+import { level, onFarEdge, placedWith, portPoint, wayFrom } from './ways.ts';
+import type { WiredCard, WiredLayout } from './wired-layout.ts';
 
 const INTERNET = { w: 76, h: 22 } as const;
+const DOOR = { share: 0.04, size: 22 } as const;
 /** From a corner to a line that leaves the box there. */
 const INSET = 8;
 
-const cardOf = ({ cards }: Layout, place: Place | undefined): Card | undefined =>
+const cardOf = ({ cards }: WiredLayout, place: Place | undefined): WiredCard | undefined =>
   place && 'machine' in place ? cards.get(place.machine) : undefined;
 
-const tileOf = (card: Card, place: Place): PlacedTile | undefined => placedWith(card, (tile) => isTileOf(tile, place));
+const tileOf = (card: WiredCard, place: Place): PlacedTile | undefined =>
+  placedWith(card, (tile) => isTileOf(tile, place));
 
-/** Returns the box that stands for a place. A load balancer is only a point on its network's lane. */
-export function boxOf(layout: Layout, place: Place): Box | undefined {
+/** Returns the box that stands for a place. A load balancer that is not drawn is only a point on its network's lane. */
+export function boxOf(layout: WiredLayout, place: Place): Box | undefined {
   const { clientWay, clientLine, width, isSideways } = layout;
   if (place.is === 'client') return boxAround(clientWay[0]!, INSET);
   if (place.is === 'internet')
     return { x: width - INTERNET.w - 2, y: isSideways ? 0 : clientLine - INTERNET.h / 2, ...INTERNET };
   const card = cardOf(layout, place);
-  if (!card || place.is === 'balancer') return undefined;
+  if (!card || place.is === 'balancer') return card?.balancer?.box;
   if (place.is === 'container') return tileOf(card, place)?.box;
   const port = place.is === 'port' && portOf(card.ports, place.port);
   return port ? portBox(port) : card.box;
 }
 
+/** Returns the box for the mark of a host itself, such as its shell. It stands where the host's packets leave its card. */
+export function doorOf(layout: WiredLayout, place: Place): Box | undefined {
+  const card = cardOf(layout, place);
+  return card && boxAround(onFarEdge(layout, card, DOOR.share), DOOR.size);
+}
+
 /** A host that has been deleted has no card, so the line leaves its places out. */
-export function stepLine(layout: Layout, story: RequestStory, step: RequestStep): Polyline {
+export function stepLine(layout: WiredLayout, story: RequestStory, step: RequestStep): Polyline {
   const way = step.way.filter((place) => !('machine' in place) || cardOf(layout, place));
   const network = layout.model.networks.find(({ name }) => name === step.network)?.id;
   const { caller } = story.exchanges[step.exchange]!;
-  const toOverlay = (place: Place, id: string): Polyline =>
-    place.is === 'balancer'
-      ? wayToOverlay(layout, beforeBalancer(story, step, place.machine) ?? place, id).slice(-1)
-      : wayToOverlay(layout, place, id);
+  const toOverlay = (place: Place, id: string, onward?: Place): Polyline => {
+    if (place.is !== 'balancer') return wayToOverlay(layout, place, id);
+    const arrival = wayToOverlay(layout, beforeBalancer(story, step, place.machine) ?? place, id).at(-1)!;
+    const { balancer } = cardOf(layout, place)!;
+    // An answer does not pass the list of backends again.
+    if (balancer?.network !== step.network || step.kind === 'reply') return [arrival];
+    return wayFromBalancer(layout, balancer.box, arrival, onward && wayToOverlay(layout, onward, id).at(-1));
+  };
   const isOutside = (place: Place): boolean => !('machine' in place) || (place.is === 'node' && caller.is === 'node');
   // A container that dials a node's port reaches it over the nodes' own network.
   const isCallerEnd = (index: number): boolean => {
@@ -58,7 +69,7 @@ export function stepLine(layout: Layout, story: RequestStory, step: RequestStep)
     if (!from && way.length > 1) return [];
     const isOnOverlay = network && ![from ?? to, to].some(isOutside) && !isCallerEnd(index - 1) && !isCallerEnd(index);
     if (!from) return (isOnOverlay ? toOverlay(to, network) : wayOut(layout, to)).slice(0, 1);
-    if (isOnOverlay) return joined(toOverlay(from, network), toOverlay(to, network));
+    if (isOnOverlay) return joined(toOverlay(from, network, to), toOverlay(to, network));
     const card = cardOf(layout, from);
     const staysInside = card && card === cardOf(layout, to) && (from.is === 'container' || to.is === 'container');
     const across = staysInside ? layout.tasksEnd + 2 : undefined;
@@ -74,10 +85,20 @@ function beforeBalancer({ steps }: RequestStory, { exchange }: RequestStep, mach
   return before && 'machine' in before && before.machine === machine ? before : undefined;
 }
 
+/** A packet comes into a load balancer where it has met the lane, and leaves it on the side of its `goal` on that lane. */
+function wayFromBalancer(layout: WiredLayout, box: Box, arrival: Point, goal?: Point): Polyline {
+  const { x, y, w, h } = turned(layout, box);
+  const met = turned(layout, arrival);
+  const margin = Math.min(3 * INSET, w / 2);
+  const inlet = Math.max(x + margin, Math.min(x + w - margin, met.x));
+  const along = !goal ? inlet : turned(layout, goal).x < inlet ? x + INSET : x + w - INSET;
+  return [y + h, met.y].map((across) => turned(layout, { x: along, y: across }));
+}
+
 /** Joins two ways that end on one line. */
 const joined = (out: Polyline, back: Polyline): Polyline => [...out, ...back.toReversed()];
 
-function wayToOverlay(layout: Layout, place: Place, network: string): Polyline {
+function wayToOverlay(layout: WiredLayout, place: Place, network: string): Polyline {
   const card = cardOf(layout, place)!;
   const tile = tileOf(card, place);
   const lane = layout.lanes.get(network)!;
@@ -86,7 +107,7 @@ function wayToOverlay(layout: Layout, place: Place, network: string): Polyline {
 }
 
 /** Returns the way from a place to the line at `across`, or else to the clients' line. */
-function wayOut(layout: Layout, place: Place, across?: number): Polyline {
+function wayOut(layout: WiredLayout, place: Place, across?: number): Polyline {
   if (place.is === 'client') return layout.clientWay;
   const card = cardOf(layout, place);
   const to = (point: Point): Point => level(layout, point, across ?? layout.clientLine);
@@ -99,7 +120,7 @@ function wayOut(layout: Layout, place: Place, across?: number): Polyline {
     return [port, to(port)];
   }
   // On its way out of the node, a packet passes none of the published ports.
-  const door = onFarEdge(layout, card, 0.04);
+  const door = onFarEdge(layout, card, DOOR.share);
   const tile = tileOf(card, place);
   if (!tile) return [door, to(door)];
   const way = wayFrom(layout, card, tile, across ?? layout.tasksEnd + 2);
@@ -107,7 +128,7 @@ function wayOut(layout: Layout, place: Place, across?: number): Polyline {
 }
 
 /** Returns the middle of the longest stretch on the step's network. Half-way can be where the packet only crosses another. */
-function shareOnNetwork(layout: Layout, step: RequestStep, line: Polyline): number {
+function shareOnNetwork(layout: WiredLayout, step: RequestStep, line: Polyline): number {
   const lane = layout.lanes.get(layout.model.networks.find(({ name }) => name === step.network)?.id ?? '');
   const upright = line.map((point) => turned(layout, point));
   const stretches = upright.flatMap(({ x, y }, index) => {
@@ -122,7 +143,7 @@ function shareOnNetwork(layout: Layout, step: RequestStep, line: Polyline): numb
 }
 
 /** Returns the share of its line at which a packet rests. It is dropped at a partition, at the edge of a node, or at the end. */
-export function restShare(layout: Layout, story: RequestStory, step: RequestStep): number {
+export function restShare(layout: WiredLayout, story: RequestStory, step: RequestStep): number {
   const line = stepLine(layout, story, step);
   if (step.kind !== 'drop') return shareOnNetwork(layout, step, line);
   const length = lengthOf(line);
@@ -141,8 +162,9 @@ export function restShare(layout: Layout, story: RequestStory, step: RequestStep
     return room === 'task' || room === 'app' || step.way.at(-1)!.is !== 'container' ? 1 : entering(1);
   }
   if (from && from.node.island !== to.node.island) {
-    const { box } = shoresOf(layout).find(({ island }) => island === from.node.island)!;
-    return leaving(turned(layout, { ...turned(layout, box), h: layout.clientLine }));
+    const side = [...layout.cards.values()].filter(({ node }) => node.island === from.node.island);
+    const [first, last] = [side[0]!, side.at(-1)!].map(({ box }) => turned(layout, box)) as [Box, Box];
+    return leaving(turned(layout, { x: first.x - 4, y: 0, w: last.x + last.w + 8 - first.x, h: layout.clientLine }));
   }
   if (from && !from.node.isReachable) return leaving(from.box);
   return entering(step.way.at(-1)!.is === 'port' ? 3 * INSET : INSET / 2);

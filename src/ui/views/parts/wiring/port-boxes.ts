@@ -1,7 +1,7 @@
 /** Lays out a node's published ports: each has a box of its own on the card's far edge, as far as there is room. */
 import type { Box, Point } from '../../../state/geometry.ts';
-import { SMALL_TYPE, TARGET } from '../../parts/sizes.ts';
-import type { NodeModel } from '../model/model.ts';
+import { SMALL_TYPE, TARGET } from '../sizes.ts';
+import type { WiredNode } from './wired-node.ts';
 
 /** Its point is the centre of its box. */
 export interface PlacedPort extends Point {
@@ -32,7 +32,7 @@ export const portOf = (ports: readonly PlacedPort[], port: number | undefined): 
 type Unplaced = Omit<PlacedPort, keyof Point>;
 
 export function placePorts(
-  { ports, hostPorts, lackingPorts = [], dialledPorts = [] }: NodeModel,
+  { ports, hostPorts, lackingPorts = [], dialledPorts = [] }: WiredNode,
   card: Box,
   isSideways: boolean,
 ): PlacedPort[] {

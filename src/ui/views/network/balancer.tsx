@@ -1,0 +1,104 @@
+/** One node's load balancer inside its card: the tasks that it takes in turn, and a pointer to the next. */
+import { t } from '@lingui/core/macro';
+import { Split } from 'lucide-react';
+import type { JSX } from 'react';
+import type { BalancerView } from '../../../protocol/network-view.ts';
+import { Tooltip } from '../../components/tooltip.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
+import type { Box } from '../../state/geometry.ts';
+import { fitting } from '../canvas/backends/backend-list.tsx';
+import { addressText, useBackends } from '../canvas/backends/backend-strip.tsx';
+import { type Backend, isListed } from '../canvas/backends/backends.ts';
+import { useServiceHue } from '../canvas/backends/service-hue.ts';
+import { fitting as fittingWords, rulerOf } from '../canvas/fit-words.ts';
+import { boxStyle, type Measure } from '../canvas/geometry.ts';
+import { shortener } from '../canvas/task-names.ts';
+import { SMALL_TYPE } from '../parts/sizes.ts';
+import { useTaskStyle } from '../parts/task-style.ts';
+import { BALANCER } from './layout.ts';
+
+/** The widths of the frame's padding, the icon, the pointer, and a backend's padding with the gap after it. */
+const WIDTH = { padding: 10, icon: 17, pointer: 9, backend: 12, count: 26 } as const;
+const LOOKS = { serving: 'running', stopping: 'stopping', dead: 'failed' } as const;
+
+interface Props {
+  balancer: BalancerView;
+  box: Box;
+  /** The request in the picture passes it. */
+  isPassed: boolean;
+  measure: Measure;
+}
+
+export function Balancer({ balancer, box, isPassed, measure }: Props): JSX.Element {
+  const { name: service, machine: node } = balancer;
+  const shorten = shortener(useCluster(({ snapshot }) => snapshot?.services) ?? [], 0);
+  const rows = useBackends(balancer).rows.filter(isListed);
+  const hueIndex = useServiceHue(balancer.service);
+  const ruler = rulerOf(measure, SMALL_TYPE, 700);
+  const hasTitle = box.h >= BALANCER.titled;
+  const hasIcon = hasTitle || box.w >= 90;
+  const room = box.w - WIDTH.padding - WIDTH.pointer - (hasIcon && !hasTitle ? WIDTH.icon : 0);
+  const widthOf = (label: string): number => ruler(label) + WIDTH.backend;
+  const fits = (labelOf: (row: Backend) => string): boolean =>
+    rows.reduce((total, row) => total + widthOf(labelOf(row)), 0) <= room;
+  const nameOf = ({ name }: Backend): string => shorten(name);
+  const slotOf = ({ name }: Backend): string => /\d+$/.exec(name)?.[0] ?? name.slice(0, 2);
+  const labelOf = fits(nameOf) ? nameOf : slotOf;
+  const shown = fits(labelOf)
+    ? rows
+    : fitting(
+        rows.map((row) => ({ ...row, isLast: false })),
+        room - WIDTH.count,
+        (row) => widthOf(labelOf(row)),
+      );
+  const address = addressText(balancer);
+  const title = t`Load balancer`;
+  const titles = balancer.ports.length > 0 ? [`${title} ${address}`, title, address] : [address, title];
+  return (
+    <section
+      aria-label={t`Load balancer for ${service} on ${node}`}
+      data-drawing="backends"
+      data-of={node}
+      data-shows={`balancer:${balancer.key}`}
+      data-passed={isPassed || undefined}
+      data-titled={hasTitle || undefined}
+      className="balancer"
+      style={boxStyle(box)}
+    >
+      <Tooltip content={t`The load balancer on ${node} gives each new connection to the next task of ${service}.`}>
+        <p>
+          {hasIcon && <Split aria-hidden="true" />}
+          {hasTitle && fittingWords(titles, box.w - WIDTH.padding - WIDTH.icon, rulerOf(measure, SMALL_TYPE, 600))}
+        </p>
+      </Tooltip>
+      <ol aria-label={t`Backends in round-robin order`}>
+        {shown.map((row) => (
+          <BackendChip key={row.task} row={row} label={labelOf(row)} hueIndex={hueIndex} />
+        ))}
+        {shown.length < rows.length && <li className="text-t2">+{rows.length - shown.length}</li>}
+      </ol>
+    </section>
+  );
+}
+
+function BackendChip({ row, label, hueIndex }: { row: Backend; label: string; hueIndex: number }): JSX.Element {
+  const { task, name, state, address, note, isNext } = row;
+  const look = LOOKS[state as keyof typeof LOOKS];
+  const next = isNext ? t`gets the next connection` : '';
+  const { setHover } = useCluster.getState();
+  return (
+    <li
+      data-task={task}
+      data-state={state}
+      data-next={isNext || undefined}
+      aria-label={[name, note, next].filter(Boolean).join(', ')}
+      data-hint={[name, address, note, next].filter(Boolean).join(' · ')}
+      onPointerOver={(event) => {
+        event.stopPropagation();
+        setHover(`task:${task}`);
+      }}
+    >
+      <b style={useTaskStyle({ look, hueIndex }, 'square')}>{label}</b>
+    </li>
+  );
+}

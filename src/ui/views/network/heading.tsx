@@ -1,0 +1,74 @@
+/** Names the request that is shown, or else invites the user to send one. */
+import { t } from '@lingui/core/macro';
+import { Play } from 'lucide-react';
+import type { JSX } from 'react';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { useCanFollow } from '../../actions/follow-request.ts';
+import { setPlaying } from '../../actions/time-control.ts';
+import { Button } from '../../components/button.tsx';
+import { isMoving, useCluster } from '../../state/cluster-store.ts';
+import { useFilter } from '../../state/filter.ts';
+import { CommandButton } from '../canvas/controls/command-button.tsx';
+import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
+import { invitation } from './invitation.ts';
+import { PacketTitle } from './packet-title.tsx';
+import { useSender } from './send-request.ts';
+import { flowRef } from './shown-request.ts';
+import type { Subject } from './subject.ts';
+
+const PUBLISH_COMMAND = 'docker service create --name hello --replicas 3 -p 8080:80 nginx';
+
+interface Props {
+  snapshot: Snapshot;
+  subject: Subject;
+  canSend: boolean;
+  /** No labelled packet moves in the picture, so the heading is the followed packet's label. */
+  namesPacket: boolean;
+}
+
+export function Heading({ snapshot, subject, canSend, namesPacket }: Props): JSX.Element {
+  const { route, source, drawn, port } = subject;
+  const isFiltered = useFilter(({ text }) => text.trim() !== '');
+  const isUnderWay = source === 'followed' && drawn!.step.kind !== 'recap';
+  return (
+    <>
+      <p data-testid="shown-request" className={`py-0.5 text-small/4 ${drawn ? 'font-semibold' : 'text-t2'}`}>
+        {isUnderWay && namesPacket ? (
+          <PacketTitle followed={drawn!} snapshot={snapshot} />
+        ) : isUnderWay ? (
+          requestTitle(snapshot, route!.flow)
+        ) : (
+          headingText(snapshot, subject, isFiltered, canSend)
+        )}
+      </p>
+      <ResumeButton />
+      {route?.status === 'failed' && source === 'traced' && (
+        <Button size="small" onClick={() => useCluster.getState().select(flowRef(route.flow))}>{t`Why?`}</Button>
+      )}
+      {!port && !route && !isFiltered && canSend && snapshot.quorum && <CommandButton command={PUBLISH_COMMAND} />}
+    </>
+  );
+}
+
+function headingText(
+  snapshot: Snapshot,
+  { route, source, lapse, port }: Subject,
+  isFiltered: boolean,
+  canSend: boolean,
+): string {
+  if (!route || (lapse && source === 'background')) {
+    const { lead, explanation } = invitation(snapshot, port, isFiltered, canSend);
+    return `${lead} ${explanation}`;
+  }
+  if (lapse === 'failed') return t`A node or link on the request's path has since failed.`;
+  if (lapse === 'ended') return t`The task that answered has since ended.`;
+  return `${requestTitle(snapshot, route.flow)}, ${outcomeText(route)}`;
+}
+
+/** A request that is not followed waits for time to pass. */
+function ResumeButton(): JSX.Element | null {
+  const isWaiting = useSender((state) => state.isWaiting);
+  const isPaused = !useCluster(isMoving);
+  if (useCanFollow() || !isWaiting || !isPaused) return null;
+  return <Button size="small" icon={Play} onClick={() => setPlaying(true)}>{t`Resume time`}</Button>;
+}

@@ -1,0 +1,114 @@
+/** Lays out the picture on the Overview's columns. It divides each card between its tasks and its load balancer, which stands at the far end, next to the networks. */
+
+import type { AskedDrawings } from '../../../course/format/page-parts.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { Box } from '../../state/geometry.ts';
+import type { Measure } from '../canvas/geometry.ts';
+import { cardHeads } from '../parts/card-head.ts';
+import { excerptSize, fittingFrame, withNodes } from '../parts/columns/excerpt.ts';
+import { fillEvenly, fillRoom } from '../parts/columns/fill.ts';
+import { type Frame, frameOf, type Space } from '../parts/columns/frame.ts';
+import type { Shown } from '../parts/columns/node-tiles.ts';
+import { LINE, TILE_SIZES } from '../parts/sizes.ts';
+import { hostsPassed } from '../parts/wiring/parties.ts';
+import { placePorts } from '../parts/wiring/port-boxes.ts';
+import { innerSize, railsOf, type WiredCard, type WiredLayout } from '../parts/wiring/wired-layout.ts';
+import { type Scene, type SceneNode, sceneOf } from './scene.ts';
+import type { Subject } from './subject.ts';
+
+export interface Card extends WiredCard {
+  node: SceneNode;
+}
+
+export interface Layout extends WiredLayout {
+  model: Scene;
+  cards: ReadonlyMap<string, Card>;
+  /** The tasks of other services have been left out, because the names would not fit. */
+  isReduced: boolean;
+  /** The number of nodes that an excerpt leaves out. */
+  hidden: number;
+}
+
+/** A load balancer is one row of backends, under a title if the card has room. */
+export const BALANCER = { row: 26, titled: 26 + LINE, widthOnSide: 132, gap: 5 } as const;
+
+/** Returns null if not even an excerpt fits. The nodes that the request passes are shown even if the filter hides them. */
+export function layoutNetwork(
+  snapshot: Snapshot,
+  filtered: Shown,
+  subject: Subject,
+  asked: AskedDrawings,
+  space: Space,
+): Layout | null {
+  const passed = hostsPassed(subject.drawn?.story.steps ?? []);
+  const listed = new Set(filtered.machines);
+  const machines = snapshot.machines.filter((machine) => listed.has(machine) || passed.has(machine.name));
+  const shown = { machines, tasks: filtered.tasks };
+  const fits = fittingFrame(snapshot, shown, asked, space);
+  const serving = new Set(snapshot.tasks.flatMap((task) => (task.serviceId === subject.serviceId ? task.machine : [])));
+  const priorityOf = (name: string): number => (passed.has(name) ? 0 : serving.has(name) ? 1 : 2);
+  const kept = fits ? shown : withNodes(shown, priorityOf, excerptSize(space));
+  const scene = sceneOf(snapshot, kept, subject, asked);
+  const frame = fits ?? frameOf(scene, { ...space, inset: space.width < 520 ? LINE : 0 });
+  return frame && { ...filled(scene, frame, space.measure), hidden: machines.length - kept.machines.length };
+}
+
+function filled(scene: Scene, frame: Frame, measure: Measure): Omit<Layout, 'hidden'> {
+  const whole = cardsOf(scene, frame, measure);
+  const isEssential = ({ ref }: { ref: Scene['parties'][number] }): boolean => scene.essential.has(ref);
+  const isReduced =
+    whole.some(({ isCrowded }) => isCrowded) &&
+    scene.essential.size > 0 &&
+    !scene.nodes.every(({ tiles }) => tiles.every(isEssential));
+  const nodes = scene.nodes.map((node) => ({ ...node, tiles: node.tiles.filter(isEssential) }));
+  const cards = isReduced ? cardsOf({ ...scene, nodes }, frame, measure) : whole;
+  return { ...frame, model: scene, cards: new Map(cards.map((card) => [card.node.name, card])), isReduced };
+}
+
+function cardsOf(scene: Scene, frame: Frame, measure: Measure): (Card & { isCrowded: boolean })[] {
+  const { boxes, form, isSideways } = frame;
+  const heads = cardHeads(scene.nodes, form, innerSize(frame), measure);
+  return fillEvenly(scene.nodes, (index, least) => {
+    const [node, box, head] = [scene.nodes[index]!, boxes[index]!, heads[index]!];
+    const body = { ...head.body, x: box.x + head.body.x, y: box.y + head.body.y };
+    const { rails, railPitch, room } = railsOf(node, body, scene, isSideways);
+    const [tasks, balancer] = node.balancer ? divided(body, room, isSideways) : [body];
+    const filling = fillRoom(node.tiles, [{ box: tasks, rails: room, isSideways, measure }], least, scene.parties);
+    return {
+      ...filling,
+      node,
+      box,
+      head,
+      rails: filling.isCrowded ? [] : rails,
+      railPitch,
+      ports: placePorts(node, box, isSideways),
+      balancer: balancer && { box: balancer, network: scene.network },
+    };
+  });
+}
+
+/** The rails pass beside the load balancer. In a card that is too low for two rows, it stands before the tasks. */
+function divided(body: Box, rails: number, isSideways: boolean): [tasks: Box, balancer: Box] {
+  const { row, titled, widthOnSide, gap } = BALANCER;
+  const { height: line } = TILE_SIZES.line;
+  if (isSideways) {
+    const w = Math.min(widthOnSide, Math.floor(body.w * 0.48));
+    const h = body.h - rails >= titled ? titled : Math.min(row, body.h);
+    return [
+      { ...body, w: body.w - w - gap },
+      { ...body, x: body.x + body.w - w, w, h },
+    ];
+  }
+  const h = body.h >= titled + gap + 2 * line ? titled : row;
+  const y = body.y + body.h - h;
+  if (body.h >= row + gap + line)
+    return [
+      { ...body, h: body.h - h - gap },
+      { ...body, y, w: body.w - rails - 2, h },
+    ];
+  const w = Math.floor(body.w * 0.42);
+  return [
+    { ...body, x: body.x + w + gap, w: body.w - w - gap },
+    { ...body, y, w, h },
+  ];
+}

@@ -1,0 +1,124 @@
+/** The first level: the Overview's columns with each node's load balancer, and the numbered path of one request. */
+import { plural, t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { useCanFault } from '../../actions/quick-actions.ts';
+import { useDrawings } from '../../state/drawings.ts';
+import type { Box } from '../../state/geometry.ts';
+import { serviceWithId } from '../../state/rows.ts';
+import { boxStyle } from '../canvas/geometry.ts';
+import { useMeasure } from '../canvas/measure.ts';
+import type { Shown } from '../parts/columns/node-tiles.ts';
+import { PendingTray } from '../parts/columns/pending-tray.tsx';
+import { diagramHandlers } from '../parts/columns/pointer.ts';
+import { placeTray } from '../parts/columns/tray.ts';
+import type { StageSplit } from '../parts/columns/use-stage.ts';
+import { LINE } from '../parts/sizes.ts';
+import FollowedRequest from '../parts/wiring/followed-request.tsx';
+import { NetworkLine, NetworkNames } from '../parts/wiring/networks.tsx';
+import { hostsPassed } from '../parts/wiring/parties.ts';
+import { portBox } from '../parts/wiring/port-boxes.ts';
+import { ClientLines } from '../parts/wiring/ports.tsx';
+import { Balancer } from './balancer.tsx';
+import { callsTo } from './direct-calls.ts';
+import { type Layout, layoutNetwork } from './layout.ts';
+import { NetworkCard, NetworkPort } from './network-card.tsx';
+import type { Subject } from './subject.ts';
+
+/** The lane above the cards has the tray of pending tasks at this distance from them, if the controls leave room. */
+const TRAY = { above: 44, from: 30 } as const;
+
+interface Props {
+  snapshot: Snapshot;
+  shown: Shown;
+  subject: Subject;
+  stage: StageSplit;
+  canSend: boolean;
+}
+
+export function Picture({ snapshot, shown, subject, stage, canSend }: Props): JSX.Element | null {
+  const measure = useMeasure();
+  const asked = useDrawings();
+  const canKill = useCanFault();
+  const { drawn, source, serviceId } = subject;
+  const steps = drawn?.story.steps ?? [];
+  const space = { ...stage.picture, measure, clients: stage.isStacked ? 'below' : 'left' } as const;
+  const layout = layoutNetwork(snapshot, shown, subject, asked, space);
+  if (!layout) return null;
+
+  const passed = hostsPassed(steps);
+  const { width, height, title, isSideways, hidden, model: scene } = layout;
+  const cards = [...layout.cards.values()];
+  const trayTop = isSideways ? title.y : (layout.boxes[0]?.y ?? 0) - TRAY.above;
+  const tray = isSideways || trayTop >= TRAY.from ? placeTray(scene.pending, { ...title, y: trayTop }, measure) : null;
+  const isFollowed = source === 'followed';
+  const passes = (kind: 'port' | 'balancer', node: string): boolean =>
+    steps.slice(0, drawn!.index + 1).some(({ way }) => way.some((one) => one.is === kind && one.machine === node));
+  const service = serviceWithId(snapshot, serviceId ?? null)?.name;
+  // The numbers of earlier requests would be taken for those of steps.
+  const calls = isFollowed ? [] : callsTo(snapshot, service, subject.route);
+  return (
+    <div
+      data-sideways={isSideways || undefined}
+      data-following={isFollowed || undefined}
+      className="overview"
+      style={{ width, height, zoom: stage.zoom }}
+      {...diagramHandlers}
+    >
+      {cards.map((card) => (
+        <NetworkCard
+          key={card.node.name}
+          {...{ card, layout, calls, canKill }}
+          isFollowed={isFollowed}
+          hasAddress={source !== 'background' && passed.has(card.node.name)}
+        />
+      ))}
+      <svg role="presentation" width={width} height={height} fill="none" className="overview-lines">
+        <ClientLines layout={layout} />
+        {scene.networks.map((network) => (
+          <NetworkLine key={network.id} layout={layout} network={network} />
+        ))}
+      </svg>
+      <NetworkNames layout={layout} />
+      {cards.map(
+        ({ node: { name, balancer }, balancer: place }) =>
+          balancer &&
+          place && (
+            <Balancer
+              key={name}
+              {...{ balancer, measure }}
+              box={place.box}
+              isPassed={drawn !== null && passes('balancer', name)}
+            />
+          ),
+      )}
+      {cards.flatMap((card) =>
+        card.ports.map((port) => (
+          <NetworkPort
+            key={`${card.node.name} ${port.numbers[0]}`}
+            {...{ card, port, canSend }}
+            isPassed={!isFollowed && port.numbers.some((number) => card.node.dialledPorts?.includes(number))}
+          />
+        )),
+      )}
+      {tray && <PendingTray tray={tray} subject={[]} />}
+      <FollowedRequest layout={layout} obstacles={writtenBoxes(layout)} atRest={drawn} />
+      <p className="absolute text-center text-t2" style={boxStyle({ x: 0, y: height - LINE - 1, w: width, h: LINE })}>
+        {hidden > 0 && plural(hidden, { one: '# more node is not shown.', other: '# more nodes are not shown.' })}{' '}
+        {layout.isReduced && service && t`Only the tasks of ${service} are shown.`}
+      </p>
+    </div>
+  );
+}
+
+/** Returns the boxes that hold words, which the request's numbers and label keep off. */
+function writtenBoxes({ cards, names }: Layout): Box[] {
+  return [...cards.values()]
+    .flatMap(({ box, head, tiles, ports, balancer }) => [
+      ...[head.name, head.status, head.power].map((own) => ({ ...own, x: box.x + own.x, y: box.y + own.y })),
+      ...tiles.map((placed) => placed.box),
+      ...ports.map(portBox),
+      ...(balancer ? [balancer.box] : []),
+    ])
+    .concat(names);
+}

@@ -1,0 +1,104 @@
+/** Fills the sidebar: the request with the steps that the picture numbers, and the client at the start of its line. */
+import { t } from '@lingui/core/macro';
+import { Laptop } from 'lucide-react';
+import type { JSX, ReactNode } from 'react';
+import { targetName } from '../../../diagnosis/requests/names.ts';
+import type { RequestStep } from '../../../protocol/request-story.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { type Followed, followedAt } from '../../state/followed.ts';
+import { serviceWithId } from '../../state/rows.ts';
+import { endNotes } from '../canvas/request/route-text.ts';
+import { chapterLabels, packetLabel } from '../canvas/request/step-labels.ts';
+import { hasNumber } from '../canvas/request/story-marks.ts';
+import { dnsRecords } from './scene.ts';
+import type { Subject } from './subject.ts';
+
+const CARD = 'rounded-card bg-card px-2.5 py-1.5 text-small/4 wrap-anywhere shadow-card';
+const MOST_RECORDS = 6;
+
+interface Props {
+  snapshot: Snapshot;
+  subject: Subject;
+}
+
+/** While a request is followed, the caption and the time bar tell its steps. */
+export function RequestCard({ snapshot, subject, children }: Props & { children: ReactNode }): JSX.Element {
+  const { drawn, route, source } = subject;
+  const notes = route && endNotes(route);
+  const steps = source === 'followed' ? [] : (drawn?.story.steps.filter(hasNumber) ?? []);
+  const noteOf = (step: RequestStep): string | undefined => {
+    if (step.kind === 'send') return notes?.task;
+    return step === steps[0] ? notes?.client : undefined;
+  };
+  return (
+    <div className={`grid justify-items-start gap-1.5 ${CARD}`}>
+      {children}
+      {steps.length > 0 && (
+        <ol className="grid gap-1.5">
+          {steps.map((step) => (
+            <Step
+              key={step.startMs}
+              followed={followedAt(drawn!.story, drawn!.story.steps.indexOf(step))}
+              note={noteOf(step)}
+              snapshot={snapshot}
+            />
+          ))}
+        </ol>
+      )}
+      <DnsRecords snapshot={snapshot} subject={subject} />
+    </div>
+  );
+}
+
+function Step(props: { followed: Followed; note: string | undefined; snapshot: Snapshot }): JSX.Element {
+  const { followed, note, snapshot } = props;
+  const { step, index } = followed;
+  const { content, tunnel } = packetLabel(followed, snapshot);
+  const details = [step.kind === 'lookup' || step.kind === 'drop' ? content.replace('✕ ', '') : tunnel, note];
+  return (
+    <li className="flex gap-1.5">
+      <span data-step-number={step.kind} className="static! flex-none translate-none! self-start">
+        {index + 1}
+      </span>
+      <span className="grid pt-0.5 text-t2">
+        <b className="text-t1">{chapterLabels(step, snapshot)[0]}</b>
+        {details.map((text) => text && <span key={text}>{text}</span>)}
+      </span>
+    </li>
+  );
+}
+
+function DnsRecords({ snapshot, subject }: Props): JSX.Element | null {
+  const records = dnsRecords(snapshot, subject);
+  if (records.length === 0) return null;
+  return (
+    <p className="flex flex-wrap gap-x-1.5 gap-y-0.5">
+      <b className="basis-full">
+        {t`DNS, no VIP:`} <code>{serviceWithId(snapshot, subject.serviceId ?? null)?.name}</code>
+      </b>
+      {records.slice(0, MOST_RECORDS).map((address) => (
+        <code key={address} className="rounded-tag bg-raise px-1">
+          {address}
+        </code>
+      ))}
+      {records.length > MOST_RECORDS && `+${records.length - MOST_RECORDS}`}
+    </p>
+  );
+}
+
+export function ClientCard({ subject: { route, drawn } }: Pick<Props, 'subject'>): JSX.Element {
+  const isSender = drawn?.story.exchanges[0]?.caller.is === 'client';
+  const flow = drawn?.story.exchanges[0]?.flow ?? route?.flow;
+  return (
+    <div
+      className={`flex h-[74px] flex-none flex-col justify-center gap-0.5 ${CARD} ${isSender ? 'outline-2 -outline-offset-2 outline-t1' : ''}`}
+    >
+      <b className="flex items-center gap-1.5 text-body">
+        <Laptop size={18} aria-hidden="true" />
+        {t`Client`}
+      </b>
+      <span className="text-t2">{t`outside the cluster`}</span>
+      {isSender && flow && <code className="truncate">curl {targetName(flow)}</code>}
+    </div>
+  );
+}

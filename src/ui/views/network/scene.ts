@@ -1,0 +1,71 @@
+/** Describes the picture: the Overview's nodes and tasks, with the load balancers and addresses of the subject's service. */
+import type { AskedDrawings } from '../../../course/format/page-parts.ts';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { BalancerView, EndpointView } from '../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { isUnbalanced } from '../canvas/backends/subject.ts';
+import { type Shown, tilesByMachine } from '../parts/columns/node-tiles.ts';
+import { type ColumnPlan, columnPlan } from '../parts/columns/plan.ts';
+import { allLooks } from '../parts/columns/service-looks.ts';
+import type { Tile } from '../parts/tile.ts';
+import { stepsThrough, withParties } from '../parts/wiring/parties.ts';
+import { type WiredNode, wiredNode } from '../parts/wiring/wired-node.ts';
+import type { Subject } from './subject.ts';
+
+export interface SceneNode extends WiredNode {
+  balancer: BalancerView | undefined;
+}
+
+export interface Scene extends ColumnPlan {
+  nodes: SceneNode[];
+  pending: Tile[];
+  /** The name of the load balancers' network. */
+  network: string;
+  /** The containers that the request passes. */
+  parties: ObjectRef[];
+  /** A crowded picture leaves out every task but these: the parties, and the tasks of the subject's service. */
+  essential: ReadonlySet<ObjectRef>;
+}
+
+const addressOn = ({ interfaces }: EndpointView, network?: string): string | undefined =>
+  interfaces.find(({ networkName }) => networkName === network)?.address;
+
+export function sceneOf(snapshot: Snapshot, shown: Shown, subject: Subject, asked: AskedDrawings = {}): Scene {
+  const { drawn, serviceId, route } = subject;
+  const { balancers = [], endpoints = [] } = snapshot.network ?? {};
+  const steps = drawn?.story.steps ?? [];
+  const plan = columnPlan(snapshot, shown.machines, asked);
+  const looks = allLooks(snapshot);
+  const overlay = plan.networks.find(({ name }) => name === subject.network);
+  const endpointOf = new Map(endpoints.map((one) => [one.container, one]));
+  const isOwn = ({ serviceId: id, container }: Tile): boolean =>
+    serviceId !== undefined && (id ?? endpointOf.get(container ?? '')?.service) === serviceId;
+  // A client of a published port never meets the tasks' addresses.
+  const hasAddresses = route ? route.via === 'vip' || route.via === 'direct' || route.via === 'none' : !subject.port;
+  const tiles = tilesByMachine(snapshot, shown, looks, {
+    detailsOf(_host, tile) {
+      const endpoint = hasAddresses && isOwn(tile) && tile.canBeKilled && endpointOf.get(tile.container!);
+      const text = endpoint && addressOn(endpoint, subject.network);
+      return text ? [{ text }] : [];
+    },
+  });
+  const nodes = plan.nodes.map((column): SceneNode => {
+    const node = wiredNode(column, tiles.get(column.name) ?? [], plan, snapshot);
+    const balancer = balancers.find(
+      ({ machine, service, network }) => machine === node.name && service === serviceId && network === overlay?.id,
+    );
+    return { ...withParties(node, steps, plan.networks, snapshot, looks), balancer: node.power ? balancer : undefined };
+  });
+  const all = nodes.flatMap((node) => node.tiles);
+  const parties = all.filter((tile) => stepsThrough(tile, steps).length > 0).map(({ ref }) => ref);
+  const essential = new Set([...parties, ...all.filter(isOwn).map(({ ref }) => ref)]);
+  return { ...plan, nodes, pending: tiles.get(null) ?? [], network: overlay?.name ?? '', parties, essential };
+}
+
+/** A service without a virtual IP has no load balancer. Its name stands for the addresses of all its tasks. */
+export function dnsRecords(snapshot: Snapshot, { serviceId = '', network }: Subject): string[] {
+  const endpoints = isUnbalanced(snapshot, serviceId) ? snapshot.network!.endpoints : [];
+  return endpoints.flatMap((one) =>
+    one.service === serviceId && one.binding === 'enabled' ? (addressOn(one, network) ?? []) : [],
+  );
+}

@@ -1,0 +1,121 @@
+/** Chooses the view's subject: one request, and the service, port and network that go with it. */
+import { addressOf } from '../../../diagnosis/requests/names.ts';
+import { isOutdated, type Route, routeOf } from '../../../diagnosis/requests/route.ts';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { BalancerView, FlowView } from '../../../protocol/network-view.ts';
+import { LOOKUP_FLOW } from '../../../protocol/request-story.ts';
+import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { Followed } from '../../state/followed.ts';
+import { serviceWithId } from '../../state/rows.ts';
+import { type PublishedPort, publishedPorts } from '../canvas/request/published-ports.ts';
+import { formerRoute } from './direct-calls.ts';
+import { followedRoute } from './followed-route.ts';
+import { isOvertaken } from './overtaken.ts';
+import { restingRequest } from './resting-request.ts';
+import { type PickedRequest, shownFlow } from './shown-request.ts';
+
+/** Everything besides the snapshot that has a say. */
+export interface Choices {
+  followed?: Followed | null;
+  selection?: ObjectRef | null;
+  picked?: PickedRequest | null;
+  /** The services that pass the filter. */
+  services: readonly ServiceView[];
+  /** The id of the service that a lesson's step names. */
+  askedId?: string | null;
+  /** The port to which the user has last sent a request. */
+  chosenPort?: number | null;
+  /** A request of the background traffic. */
+  sample?: FlowView | null;
+  /** A request that has just failed, and that stays until it has been read. */
+  failure?: FlowView | null;
+  /** A deeper level is open, so the request stays even if its path is no longer possible. */
+  isStudied?: boolean;
+}
+
+export interface Subject {
+  route: Route | null;
+  /** `copy`: it was typed in paused time, and so has no events. */
+  source: 'followed' | 'copy' | 'traced' | 'background' | 'none';
+  /** Says why its path is not drawn: its task has `ended`, or a node or link on it has `failed`. */
+  lapse: 'ended' | 'failed' | null;
+  /** The request to draw, at its current step. */
+  drawn: Followed | null;
+  /** The service whose load balancers are drawn, and the name of their network. Without a manager, only its id is known. */
+  serviceId: string | undefined;
+  network: string | undefined;
+  ports: PublishedPort[];
+  /** The port to which the next request goes. */
+  port: PublishedPort | undefined;
+}
+
+export function subjectOf(snapshot: Snapshot, choices: Choices): Subject {
+  const { followed, services, askedId, chosenPort } = choices;
+  const { route, source } = requestOf(snapshot, choices);
+  const lapse = route && !isChosen(route, source, choices) ? lapseOf(snapshot, route) : null;
+  const drawn = followed ?? (route && !lapse ? restingRequest(snapshot, route) : null);
+  const ports = publishedPorts(snapshot, services);
+  const port =
+    ports.find((one) => one.port === chosenPort) ?? ports.find((one) => one.service?.id === askedId) ?? ports[0];
+  // A lesson's service goes before that of the background traffic, but not before that of the user's request.
+  const reached = route && !(askedId && source === 'background') ? targetOf(snapshot, route) : undefined;
+  const offered = askedId ?? port?.service?.id ?? publishing(snapshot, port?.port)?.service ?? services[0]?.id;
+  return { route, source, lapse, drawn, ports, port, ...(reached ?? usualTarget(snapshot, offered)) };
+}
+
+type Target = Pick<Subject, 'serviceId' | 'network'>;
+
+const overlayName = ({ network }: Snapshot, id: string | undefined): string | undefined =>
+  network?.overlays.find((one) => one.network === id)?.name;
+
+/** Finds the service that a request was meant for, even if it never reached a load balancer. */
+function targetOf(snapshot: Snapshot, route: Route): Target | undefined {
+  const { balancing, via, flow, attempt, lookup } = route;
+  const address = attempt[0] ? addressOf(attempt[0].after.dst) : lookup?.answer?.[0];
+  const balancers = snapshot.network?.balancers ?? [];
+  const balancer =
+    balancers.find(({ key }) => key === `${balancing?.machine}/${balancing?.mark}`) ??
+    (via === 'mesh' || via === 'port'
+      ? publishing(snapshot, flow.target.port)
+      : balancers.find(({ virtualIp }) => virtualIp === address));
+  if (balancer) return { serviceId: balancer.service, network: overlayName(snapshot, balancer.network) };
+  const { service, attempt: hops } = formerRoute(snapshot, route) ?? route;
+  return service && { serviceId: service.id, network: hops.find((hop) => hop.network)?.network };
+}
+
+/** Without a request, a service is shown on the routing mesh if it publishes a port, and else on its first network. */
+function usualTarget(snapshot: Snapshot, serviceId: string | undefined): Target {
+  const meshed = snapshot.network?.balancers.find(({ service, ports }) => service === serviceId && ports.length > 0);
+  const own = serviceWithId(snapshot, serviceId ?? null)?.networks?.[0];
+  return { serviceId, network: overlayName(snapshot, meshed?.network ?? own?.id) };
+}
+
+/** The user's own requests go before the background traffic, and an unread failure before a success. */
+function requestOf(snapshot: Snapshot, choices: Choices): Pick<Subject, 'route' | 'source'> {
+  const { followed, selection = null, picked = null, askedId, sample, failure, isStudied } = choices;
+  if (followed) return { route: followedRoute(snapshot, followed), source: 'followed' };
+  const typed = snapshot.typedRequest;
+  if (typed?.ref.copyOf !== undefined && typed.ref.flow !== LOOKUP_FLOW)
+    return { route: routeOf(snapshot, typed.flow), source: 'copy' };
+  const traced = shownFlow(
+    snapshot.network,
+    selection,
+    picked,
+    (one) => routeOf(snapshot, one).service?.id === askedId,
+  );
+  const flow = (isStudied || selection?.startsWith('flow:') ? null : failure) ?? traced ?? sample;
+  if (!flow) return { route: null, source: 'none' };
+  return { route: routeOf(snapshot, flow), source: traced ? 'traced' : 'background' };
+}
+
+/** Unless the user asks for it, an old path would suggest that requests still take it. */
+function isChosen({ flow }: Route, source: Subject['source'], { selection, picked, isStudied }: Choices): boolean {
+  const isAsked = selection?.startsWith('flow:') || picked?.id === flow.id;
+  return source === 'followed' || source === 'copy' || Boolean(isStudied || isAsked);
+}
+
+const lapseOf = (snapshot: Snapshot, route: Route): Subject['lapse'] =>
+  isOvertaken(snapshot, route) ? 'failed' : isOutdated(snapshot, route) ? 'ended' : null;
+
+const publishing = ({ network }: Snapshot, port: number | undefined): BalancerView | undefined =>
+  network?.balancers.find(({ ports }) => ports.some(({ published }) => published === port));

@@ -1,0 +1,45 @@
+/** Collects the choices from the page's state, and hands them to `subjectOf`. */
+import { useState } from 'react';
+import type { FlowView } from '../../../protocol/network-view.ts';
+import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { type Followed, followedAt, useFollowed } from '../../state/followed.ts';
+import { useAskedService } from '../canvas/asked-service.ts';
+import { useSender } from './send-request.ts';
+import { shownFlow, useNetworkView } from './shown-request.ts';
+import { type Subject, subjectOf } from './subject.ts';
+import { useUnreadFailure } from './unread-failure.ts';
+
+export function useSubject(snapshot: Snapshot, services: readonly ServiceView[]): Subject {
+  const isStudied = useNetworkView(({ depth }) => depth !== 'route');
+  const picked = useNetworkView((state) => state.picked);
+  const selection = useCluster((state) => state.selection);
+  return subjectOf(snapshot, {
+    followed: useShownStep(),
+    selection,
+    picked,
+    services,
+    askedId: useAskedService(),
+    chosenPort: useSender((state) => state.port),
+    sample: useSample(snapshot, isStudied),
+    failure: useUnreadFailure(shownFlow(snapshot.network, selection, picked) !== null),
+    isStudied,
+  });
+}
+
+/** A lookup by itself has no route to recap, so its one step stays. */
+function useShownStep(): Followed | null {
+  const followed = useFollowed();
+  return followed?.exchange.kind === 'lookup' ? followedAt(followed.story, 0) : followed;
+}
+
+/** Returns the latest sample of the background traffic. While `isHeld` the same one stays, so that it can be studied. */
+function useSample({ network, now }: Snapshot, isHeld: boolean): FlowView | null {
+  const sessionNumber = useCluster((state) => state.sessionNumber);
+  const latest = network?.sample && network.sample.openedAt <= now ? network.sample : null;
+  const [held, setHeld] = useState({ sample: latest, sessionNumber });
+  const isValid = isHeld && held.sample !== null && held.sample.openedAt <= now && held.sessionNumber === sessionNumber;
+  if (!isValid && (held.sample !== latest || held.sessionNumber !== sessionNumber))
+    setHeld({ sample: latest, sessionNumber });
+  return isValid ? held.sample : latest;
+}

@@ -1,0 +1,85 @@
+/** Draws a request along the rails and lanes. The Overview loads it with the first request that is followed. */
+import { t } from '@lingui/core/macro';
+import { Server, SquareTerminal } from 'lucide-react';
+import type { JSX } from 'react';
+import { deepEqual } from '../../../../lib/deep-equal.ts';
+import type { Place, RequestStep } from '../../../../protocol/request-story.ts';
+import { type Followed, useFollowed } from '../../../state/followed.ts';
+import type { Box, Point } from '../../../state/geometry.ts';
+import { boxStyle, type Polyline } from '../../canvas/geometry.ts';
+import RequestLayer from '../../canvas/request/request-layer.tsx';
+import { boxOf, doorOf, restShare, stepLine } from './step-lines.ts';
+import type { WiredLayout } from './wired-layout.ts';
+import './followed-request.css';
+
+interface Props {
+  layout: WiredLayout;
+  /** The numbers and the packet's label keep off these where they can. */
+  obstacles: readonly Box[];
+  /** The height at the lower edge that is covered. */
+  inset?: number;
+  /** It is drawn while no request is followed. */
+  atRest?: Followed | null;
+}
+
+export default function FollowedRequest({ layout, obstacles, inset = 0, atRest }: Props): JSX.Element | null {
+  const followed = useFollowed() ?? atRest;
+  if (!followed) return null;
+  const { story, step, exchange } = followed;
+  const { width, height, model, names } = layout;
+  const lineOf = (one: RequestStep): Polyline => stepLine(layout, story, one);
+  const internet = story.steps.flatMap(({ way }) => way).find(({ is }) => is === 'internet');
+  const network = model.networks.find(({ name }) => name === step.network)?.id;
+  const onward = step.kind === 'balance' && step.receiver;
+  return (
+    <>
+      {internet && <span className="overview-internet" style={boxStyle(boxOf(layout, internet)!)}>{t`Internet`}</span>}
+      {[step.sender, step.receiver].map((place, index) => {
+        if (place?.is !== 'node' && place?.is !== 'client') return null;
+        const Icon = place.is === 'node' && (deepEqual(place, exchange.caller) ? SquareTerminal : Server);
+        const box = Icon ? doorOf(layout, place) : boxOf(layout, place);
+        return (
+          box && (
+            <div key={index ? 'receiver' : 'sender'} data-request-end={place.is} style={boxStyle(box)}>
+              {Icon && <Icon role="img" aria-label={placeHint(place, exchange.caller)} />}
+            </div>
+          )
+        );
+      })}
+      <RequestLayer
+        followed={followed}
+        lineOf={lineOf}
+        size={{ width, height: height - inset }}
+        ends={[...endsOf(layout, step), ...names.filter(({ id }) => id === network)]}
+        obstacles={obstacles}
+        numberAt={(one) => numberAt(layout, one)}
+        restAt={(one) => restShare(layout, story, one)}
+        onward={onward ? lineOf({ ...step, way: [step.way.at(-1)!, onward] }) : undefined}
+      />
+    </>
+  );
+}
+
+/** Returns the boxes of a step's places. Of a node, only the name has to stay in sight. */
+function endsOf(layout: WiredLayout, { sender, receiver, way }: RequestStep): Box[] {
+  return [sender, ...way, receiver ?? sender].flatMap((place) => {
+    const box = boxOf(layout, place);
+    const card = 'machine' in place && layout.cards.get(place.machine);
+    const name = card
+      ? [{ ...card.head.name, x: card.box.x + card.head.name.x, y: card.box.y + card.head.name.y }]
+      : [];
+    return box && place.is !== 'node' ? [box, ...name] : name;
+  });
+}
+
+/** The number of a load balancer's choice stands on the corner of its box. */
+function numberAt(layout: WiredLayout, { kind, way, network }: RequestStep): Point | undefined {
+  const end = way.at(-1)!;
+  const balancer = kind === 'balance' && end.is === 'balancer' ? layout.cards.get(end.machine)?.balancer : undefined;
+  return balancer?.network === network ? { x: balancer.box.x + balancer.box.w - 8, y: balancer.box.y + 3 } : undefined;
+}
+
+function placeHint(place: Place, caller: Place): string {
+  const node = 'machine' in place ? place.machine : '';
+  return deepEqual(place, caller) ? t`Shell on ${node}` : node;
+}

@@ -1,0 +1,72 @@
+/** Gives every place of a request a shape, so that nothing comes or goes from one step to the next. */
+import { t } from '@lingui/core/macro';
+import type { Party, Place, RequestStep } from '../../../../protocol/request-story.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { NO_SERVICE } from '../../../look/identity.ts';
+import { machineNamed, serviceWithId } from '../../../state/rows.ts';
+import { shortener } from '../../canvas/task-names.ts';
+import type { NetworkModel } from '../columns/networks.ts';
+import { containerTile, isTileOf, type ServiceLook, type Tile } from '../tile.ts';
+import type { WiredNode } from './wired-node.ts';
+
+const placesOf = ({ sender, receiver, way }: RequestStep): Place[] => [sender, ...way, receiver ?? sender];
+
+export const hostsPassed = (steps: readonly RequestStep[]): Set<string> =>
+  new Set(steps.flatMap(placesOf).flatMap((place) => ('machine' in place ? place.machine : [])));
+
+export const stepsThrough = (tile: Tile, steps: readonly RequestStep[]): RequestStep[] =>
+  steps.filter((step) => placesOf(step).some((place) => isTileOf(tile, place)));
+
+export const networksUsed = (steps: readonly RequestStep[], networks: readonly NetworkModel[]): string[] =>
+  networks.flatMap(({ id, name }) => (steps.some(({ network }) => network === name) ? id : []));
+
+/** Adds the containers and ports that the steps name and the node lacks. */
+export function withParties<Node extends WiredNode>(
+  node: Node,
+  steps: readonly RequestStep[],
+  networks: readonly NetworkModel[],
+  snapshot: Snapshot,
+  looks: ReadonlyMap<string, ServiceLook>,
+): Node {
+  const here = steps.flatMap(placesOf).filter((place) => 'machine' in place && place.machine === node.name);
+  const tiles = [...node.tiles];
+  for (const place of here)
+    if (place.is === 'container' && !tiles.some((tile) => isTileOf(tile, place)))
+      tiles.push(partyTile(place, snapshot, looks));
+  return {
+    ...node,
+    // A container that has ended keeps the wires that the request takes.
+    tiles: tiles.map((tile) =>
+      tile.canBeKilled ? tile : { ...tile, networks: networksUsed(stepsThrough(tile, steps), networks) },
+    ),
+    dialledPorts: here.flatMap((place) => (place.is === 'port' ? place.port : [])),
+  };
+}
+
+/** Returns a tile for a container by its own record, or for one that is gone. */
+export function partyTile(party: Party, snapshot: Snapshot, looks: ReadonlyMap<string, ServiceLook>): Tile {
+  const host = machineNamed(snapshot, party.machine);
+  const container = host?.containers.find(({ id }) => id === party.container);
+  const networksOf = (id: string): string[] =>
+    snapshot.network?.endpoints.find((one) => one.container === id)?.interfaces.map(({ network }) => network) ?? [];
+  if (host && container) return containerTile(container, host, networksOf, (name) => looks.get(name));
+  const label = shortener(snapshot.services, 0)(party.name);
+  return {
+    ref: party.ref,
+    label,
+    name: party.name,
+    initial: '',
+    kind: 'other',
+    serviceId: party.service,
+    hueIndex: serviceWithId(snapshot, party.service)?.hueIndex ?? NO_SERVICE,
+    look: 'ended',
+    states: [t`Not running`],
+    image: '',
+    facts: [],
+    outdated: false,
+    unplaceable: false,
+    container: party.container,
+    networks: [],
+    canBeKilled: false,
+  };
+}

@@ -1,0 +1,72 @@
+/** The ways along the networks: from a task over its rail to a lane, and from the clients to a port. */
+import type { Point } from '../../../state/geometry.ts';
+import type { Polyline } from '../../canvas/geometry.ts';
+import { turned } from '../columns/frame.ts';
+import type { PlacedTile } from '../columns/tiles.ts';
+import { TILE_SIZES } from '../sizes.ts';
+import type { Tile } from '../tile.ts';
+import { portOf } from './port-boxes.ts';
+import type { WiredCard, WiredLayout } from './wired-layout.ts';
+
+/** Returns the point of the line at `across` that is level with a point, along the row of nodes. */
+export const level = (layout: WiredLayout, point: Point, across: number): Point =>
+  turned(layout, { x: turned(layout, point).x, y: across });
+
+/** Returns the point at a `share` of a card's far edge, on which its ports are. */
+export function onFarEdge(layout: WiredLayout, { box }: WiredCard, share: number): Point {
+  const { x, y, w, h } = turned(layout, box);
+  return turned(layout, { x: Math.round(x + w * share), y: y + h });
+}
+
+/** A port without a box is near the end of the edge, where it cannot be taken for another. */
+export function portPoint(layout: WiredLayout, card: WiredCard, port: number | undefined): Point {
+  const { x, y } = portOf(card.ports, port) ?? onFarEdge(layout, card, card.ports.length > 0 ? 0.88 : 0.5);
+  return { x, y };
+}
+
+/** Returns the way from a tile to the line at `across`: through its socket on a network's rail, or else close by the tiles. */
+export function wayFrom(
+  layout: WiredLayout,
+  card: WiredCard,
+  placed: PlacedTile,
+  across: number,
+  network = '',
+): Polyline {
+  const { x, y, w, h } = turned(layout, placed.box);
+  const exit = Math.round(
+    layout.isSideways ? y + h - Math.min(13, h / 2) : y + Math.min(h, TILE_SIZES.large.height) / 2,
+  );
+  const rail = card.rails.indexOf(network) + 1;
+  const railX =
+    x +
+    w +
+    (rail > 0 ? rail * card.railPitch : 1.5) +
+    (layout.isSideways && placed.queue?.x === 0 ? placed.queue.h : 0);
+  return [
+    { x: x + w, y: exit },
+    { x: railX, y: exit },
+    { x: railX, y: across },
+  ].map((point) => turned(layout, point));
+}
+
+/** Returns the way from a tile to a network's lane, or null if its container is not on that network. */
+export function wireOf(
+  layout: WiredLayout,
+  card: WiredCard,
+  placed: PlacedTile,
+  network: string | null,
+): Polyline | null {
+  const lane = layout.lanes.get(network ?? '');
+  const isOnIt = (placed.counted ?? [placed.tile]).some(({ networks }) => networks.includes(network ?? ''));
+  return lane !== undefined && isOnIt ? wayFrom(layout, card, placed, lane, network!) : null;
+}
+
+/** Returns the way from the Clients box to the point of their line that is level with a port. */
+export const clientRoute = (layout: WiredLayout, port: Point): Polyline => [
+  ...layout.clientWay,
+  level(layout, port, layout.clientLine),
+];
+
+/** Returns the tile that shows or counts a task. */
+export const placedWith = ({ tiles }: WiredCard, isMeant: (tile: Tile) => boolean): PlacedTile | undefined =>
+  tiles.find(({ tile, counted = [tile] }) => counted.some(isMeant));
