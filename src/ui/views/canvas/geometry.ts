@@ -15,6 +15,14 @@ export const boxStyle = ({ x, y, w, h }: Box): Record<'left' | 'top' | 'width' |
   height: h,
 });
 
+export const centreOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + h / 2 });
+
+export const grown = ({ x, y, w, h }: Box, by: number): Box => ({ x: x - by, y: y - by, w: w + 2 * by, h: h + 2 * by });
+
+/** Returns how far a point lies outside a box, along the axis on which that is further. Inside, it is 0. */
+export const distanceTo = (box: Box, { x, y }: Point): number =>
+  Math.max(0, box.x - x, x - box.x - box.w, box.y - y, y - box.y - box.h);
+
 export function lengthOf(line: Polyline): number {
   let length = 0;
   for (let index = 1; index < line.length; index++) length += distance(line[index - 1]!, line[index]!);

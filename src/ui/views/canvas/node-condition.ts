@@ -56,18 +56,3 @@ function wordsOf(condition: NodeCondition): [text: string, hint: string] {
       ];
   }
 }
-
-/** The symbols are stroked in a square of this size, with round caps and joins. */
-export const SYMBOL = { size: 24, strokeWidth: 2.5 } as const;
-
-const UNPLUG =
-  'M19 5l3-3M2 22l3-3M6.3 20.3a2.4 2.4 0 0 0 3.4 0L12 18l-6-6-2.3 2.3a2.4 2.4 0 0 0 0 3.4ZM7.5 13.5 10 11M10.5 16.5 13 14M12 6l6 6 2.3-2.3a2.4 2.4 0 0 0 0-3.4l-2.6-2.6a2.4 2.4 0 0 0-3.4 0Z';
-
-/** Lucide's power-off, unplug, heart-off and arrow-up-from-line, each as one path for SVG or `Path2D`. */
-export const symbolPaths: Readonly<Record<NodeCondition, string>> = {
-  off: 'M18.36 6.64A9 9 0 0 1 20.77 15M6.16 6.16a9 9 0 1 0 12.68 12.68M12 2v4M2 2l20 20',
-  disconnected: UNPLUG,
-  'cut-off': UNPLUG,
-  down: 'M10.5 4.893a5.5 5.5 0 0 1 1.091.931.56.56 0 0 0 .818 0A5.49 5.49 0 0 1 22 9.5c0 1.872-1.002 3.356-2.187 4.655M16.967 16.967l-3.459 3.346a2 2 0 0 1-3 .019L5 15c-1.5-1.5-3-3.2-3-5.5a5.5 5.5 0 0 1 2.747-4.761M2 2l20 20',
-  drained: 'M18 9l-6-6-6 6M12 3v14M5 21h14',
-};

@@ -1,34 +1,39 @@
 /** Draws a node's condition, at the size of the surrounding text. */
-import { Crown } from 'lucide-react';
+import { ArrowUpFromLine, Crown, HeartOff, type LucideIcon, PowerOff, Unplug } from 'lucide-react';
 import type { JSX } from 'react';
 import { Tag } from '../../components/tag.tsx';
-import { conditionNote, type NodeCondition, SYMBOL, symbolPaths } from './node-condition.ts';
+import { conditionNote, type NodeCondition } from './node-condition.ts';
 
 /** The look of a node that does not run. One that is only cut off, Down or drained keeps its usual fill and a solid edge. */
 export const DEAD_NODE = 'border-2 border-dashed border-danger bg-danger-soft';
 
+export const CONDITION_ICONS: Record<NodeCondition, LucideIcon> = {
+  off: PowerOff,
+  disconnected: Unplug,
+  'cut-off': Unplug,
+  down: HeartOff,
+  drained: ArrowUpFromLine,
+};
+
 export function NodeSymbol({ condition }: { condition: NodeCondition }): JSX.Element {
+  const Icon = CONDITION_ICONS[condition];
   return (
-    <svg
-      aria-hidden="true"
-      data-condition={condition}
-      viewBox={`0 0 ${SYMBOL.size} ${SYMBOL.size}`}
-      className="size-[calc(1em+1px)] flex-none"
-      fill="none"
-      stroke="currentColor"
-      strokeWidth={SYMBOL.strokeWidth}
-      strokeLinecap="round"
-      strokeLinejoin="round"
-    >
-      <path d={symbolPaths[condition]} />
-    </svg>
+    <Icon aria-hidden="true" data-condition={condition} className="size-[calc(1em+1px)] flex-none" strokeWidth={2.5} />
   );
 }
 
 /** The managers' view. It is shown only while it differs from the actual state. */
-export function BeliefLabel({ text, hint }: { text: string; hint?: string }): JSX.Element {
+export function BeliefLabel({
+  text,
+  hint,
+  className,
+}: {
+  text: string;
+  hint?: string;
+  className?: string;
+}): JSX.Element {
   return (
-    <Tag tone="accent" data-hint={hint}>
+    <Tag tone="accent" data-hint={hint} className={className}>
       <Crown size={13} aria-hidden="true" className="flex-none" />
       {text}
     </Tag>

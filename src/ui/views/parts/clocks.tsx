@@ -1,7 +1,7 @@
 /** The parts of a card that follow the virtual clock. They update their own elements on every tick, without a render. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useLayoutEffect, useRef } from 'react';
-import type { Micros } from '../../../protocol/events.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
@@ -9,28 +9,17 @@ import { onTick, tickAfter } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { TIME } from '../canvas/node-line.ts';
 import { type Countdown, secondsText } from '../canvas/node-status.ts';
+import { downTimer, electionTimer, type Timer } from '../canvas/node-timer.ts';
 
 /** The ring empties in this many steps; finer ones would cost repaints that nobody sees. */
 const RING_STEPS = 48;
 const LARGE_RING_STEPS = 240;
 
-interface Timer {
-  left: Micros;
-  total: Micros;
-  /** The longest timeout that a manager can draw. */
-  longest?: Micros;
-}
-
 export function timerOf(node: string, countdown: Countdown): Timer | null {
   const { snapshot } = useCluster.getState();
-  if (countdown === 'down') {
-    const silence = nodeOfMachine(snapshot, node)?.silence;
-    return silence ? { left: silence.downAt - virtualNow(), total: silence.downAt - silence.heardAt } : null;
-  }
-  const raft = machineNamed(snapshot, node)?.raft;
-  if (!raft) return null;
-  const passed = raft.heldAt ?? Math.max(0, virtualNow() - raft.electionTimerStarted);
-  return { left: raft.electionTimeout - passed, total: raft.electionTimeout, longest: 2 * raft.electionTimeoutBase };
+  return countdown === 'down'
+    ? downTimer(nodeOfMachine(snapshot, node), virtualNow())
+    : electionTimer(machineNamed(snapshot, node), virtualNow());
 }
 
 /**

@@ -8,6 +8,7 @@ import { nodeWithId, splitRef } from '../../state/rows.ts';
 import type { Tile } from './tile.ts';
 import { isTileOf } from './tile.ts';
 
+/** `subject` has the halo. */
 export type Highlight = 'selected' | 'hovered' | 'related' | 'subject' | undefined;
 
 /** `refs` all name the object itself; selecting or hovering over one of `groups` marks it as a member. */

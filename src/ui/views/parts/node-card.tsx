@@ -1,12 +1,12 @@
 /** One node: its role on its edge, its name, one line of status and its power button. A view adds what is inside. */
-import { t } from '@lingui/core/macro';
+
 import type { ComponentProps, JSX } from 'react';
-import { toggleNodePower } from '../../actions/quick-actions.ts';
-import { PowerButton } from '../canvas/controls/power-button.tsx';
+import { NodePowerButton } from '../canvas/controls/power-button.tsx';
 import { boxStyle } from '../canvas/geometry.ts';
 import { TIME } from '../canvas/node-line.ts';
 import type { CardHead, CardNode } from './card-head.ts';
 import { CountdownText } from './clocks.tsx';
+import type { Highlight } from './highlight.ts';
 import { RoleBadge, roleHint } from './role-badge.tsx';
 import { CARD_FORMS } from './sizes.ts';
 import './parts.css';
@@ -14,8 +14,7 @@ import './parts.css';
 interface Props extends ComponentProps<'div'> {
   node: CardNode;
   head: CardHead;
-  /** `subject` has the halo. */
-  highlight?: 'selected' | 'hovered' | 'related' | 'subject' | undefined;
+  highlight?: Highlight;
   canKill: boolean;
   /** Makes the badge a button. */
   badgeButton?: ComponentProps<'button'> | undefined;
@@ -71,18 +70,14 @@ export function NodeCard({
         )}
       </div>
       {canKill && node.tone !== 'laptop' && (
-        <PowerButton
-          data-action
+        <NodePowerButton
+          node={name}
           isOn={power}
+          words={head.hasPowerWord ? 'verb' : 'none'}
           size="small"
-          aria-label={power ? t`Kill ${name}` : t`Start ${name}`}
-          tooltip={power ? t`Kill ${name}: cut its power without warning` : t`Start ${name} again`}
           className="node-power"
           style={boxStyle(head.power)}
-          onClick={() => toggleNodePower(name)}
-        >
-          {head.hasPowerWord ? (power ? t`Kill` : t`Start`) : undefined}
-        </PowerButton>
+        />
       )}
       {children}
     </div>

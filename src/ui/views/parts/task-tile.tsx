@@ -9,6 +9,7 @@ import type { Box } from '../../state/geometry.ts';
 import { heldText } from '../../state/held-data.ts';
 import { splitRef } from '../../state/rows.ts';
 import { DetailLines } from './detail-lines.tsx';
+import type { Highlight } from './highlight.ts';
 import { BusyMeter, TaskQueue } from './load-marks.tsx';
 import { Probes, probesText } from './probes.tsx';
 import { TaskIcon } from './task-icon.tsx';
@@ -21,8 +22,7 @@ interface Props extends Omit<ComponentProps<'div'>, 'ref'> {
   face: TileFace;
   /** The room for the requests that wait, from its corner. */
   queue?: Box | undefined;
-  /** `subject` has the halo. */
-  highlight?: 'selected' | 'hovered' | 'related' | 'subject' | undefined;
+  highlight?: Highlight;
   canKill: boolean;
 }
 

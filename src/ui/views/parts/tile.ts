@@ -41,8 +41,7 @@ export interface Tile extends TaskCondition {
   outdated: boolean;
   /** The scheduler has found no node for it. */
   unplaceable: boolean;
-  /** It waits at the leader, although it has a node. */
-  isAssigned?: true;
+
   container: string | null;
   /** Ids of the overlay networks that its container is attached to. */
   networks: readonly string[];

@@ -2,9 +2,10 @@
  * Draws the frames of a clip, with the clock below them. From one frame to the next, mostly just marks and timers
  * move. So the rest is rendered only when its markup has changed, and each look of a mark only once.
  */
+import type { Size } from '../element-size.ts';
 import { CLOCK_SHARE, drawClockLine } from './clock-line.ts';
 import { frameMarkup, openFrameRenderer, viewArea } from './frame.ts';
-import { markupOf, pageSheets, type Renderer, type Size } from './markup-image.ts';
+import { markupOf, pageSheets, type Renderer } from './markup-image.ts';
 import { drawTimerArc, TIMER_ARCS } from './timer-arc.ts';
 
 const SPRITES = '[data-marks] > div';

@@ -9,7 +9,7 @@ import {
   VideoSample,
   VideoSampleSource,
 } from 'mediabunny';
-import type { Size } from './markup-image.ts';
+import type { Size } from '../element-size.ts';
 
 export interface Clip {
   extension: string;

@@ -2,7 +2,9 @@
  * Turns a part of the page into an image: an SVG with the part's markup and the page's style sheets. Screenshot libraries
  * copy every element's computed style instead, which is several times too slow for the frames of a clip.
  */
+
 import { escapeHtml } from '../../../../lib/escape-html.ts';
+import type { Size } from '../element-size.ts';
 import { embeddedFontCss } from './embedded-fonts.ts';
 
 /** The terminal's own sheets are large, and an export that shows it has them in its markup. */
@@ -34,11 +36,6 @@ const asInThisWindow = (css: string): string =>
     );
 
 const NO_SCROLLBARS = '* { scrollbar-width: none !important }';
-
-export interface Size {
-  width: number;
-  height: number;
-}
 
 export interface Renderer {
   /** A document with its fonts embedded. It uses `foreignObject`, which needs a browser to display. */

@@ -1,7 +1,7 @@
 /** Makes a picture of the current view, whether it is drawn as elements, on canvases or both. */
 import { t } from '@lingui/core/macro';
+import type { Size } from '../element-size.ts';
 import { frameMarkup, openFrameRenderer, stage, viewArea } from './frame.ts';
-import type { Size } from './markup-image.ts';
 
 /** WebKit can draw an SVG before the bitmaps in it are ready, and has no event for that. */
 const BITMAP_WAIT_MS = 250;

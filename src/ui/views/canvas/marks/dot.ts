@@ -22,12 +22,17 @@ export function dot(mark: Mark, line: Polyline, moment: Moment, { className, dat
     ...placed(mark, line, moment),
   };
   if (!moment.isStill || mark.phase !== 'travels') return sprite;
-  const ahead = pointAlong(line, lengthOf(line) / 2 + 1);
-  const angle = Math.atan2(ahead.y - sprite.at.y, ahead.x - sprite.at.x);
+  const style = `width: 22px; height: 22px; border: 0; background: currentColor; clip-path: ${arrowAlong(line)};`;
+  return { ...sprite, style, data: { ...data, arrow: '' } };
+}
+
+/** Returns the outline of an arrow that points the way in the middle of a line, as a `clip-path`. */
+export function arrowAlong(line: Polyline): string {
+  const [at, ahead] = [pointAlong(line, lengthOf(line) / 2), pointAlong(line, lengthOf(line) / 2 + 1)];
+  const angle = Math.atan2(ahead.y - at.y, ahead.x - at.x);
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
   const corners = ARROW.map(
     ([x, y]) => `${Math.round(50 + x * cos - y * sin)}% ${Math.round(50 + x * sin + y * cos)}%`,
   );
-  const style = `width: 22px; height: 22px; border: 0; background: currentColor; clip-path: polygon(${corners.join()});`;
-  return { ...sprite, style, data: { ...data, arrow: '' } };
+  return `polygon(${corners.join()})`;
 }

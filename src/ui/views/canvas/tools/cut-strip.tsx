@@ -8,7 +8,7 @@ import { Button } from '../../../components/button.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useTools } from '../../../state/tools.ts';
 import { cutsOf } from './cuts.ts';
-import { Tag } from './node-tags.tsx';
+import { TaggedLine } from './node-tags.tsx';
 import { floatingPanel } from './panel-classes.ts';
 import { namesText } from './partitions.ts';
 
@@ -43,7 +43,6 @@ export default function CutStrip(): JSX.Element {
           tag: String(number),
           names: `${from} ${both ? '↔' : '→'} ${to}`,
           text: words,
-          isGrave: false,
         }));
   const more = entries.length - MAX_ENTRIES;
   return (
@@ -51,13 +50,8 @@ export default function CutStrip(): JSX.Element {
       aria-label={t`Network faults`}
       className={`${floatingPanel} right-3 bottom-1 flex max-w-[calc(100%-24px)] flex-wrap items-center gap-x-5 gap-y-1 py-1 pr-1 pl-2`}
     >
-      {entries.slice(0, MAX_ENTRIES).map(({ tag, names, text, isGrave }) => (
-        <span key={tag} className="flex min-h-6 items-center gap-2">
-          <Tag text={tag} />
-          <span>
-            <b>{names}</b> · <span className={isGrave ? 'text-danger' : ''}>{text}</span>
-          </span>
-        </span>
+      {entries.slice(0, MAX_ENTRIES).map((entry) => (
+        <TaggedLine key={entry.tag} {...entry} />
       ))}
       {more > 0 && <span>{t`and ${more} more`}</span>}
       <Button size="small" onClick={restoreLinks} className="ml-auto">{t`Restore all links`}</Button>

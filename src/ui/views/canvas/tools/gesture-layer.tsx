@@ -1,17 +1,16 @@
 /** Draws the stroke of the active tool over the view, and says what releasing the pointer would do. */
+
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { Button } from '../../../components/button.tsx';
-import type { Point } from '../../../state/geometry.ts';
 import { type Tool, useTools } from '../../../state/tools.ts';
+import { pathOf } from '../geometry.ts';
 import type { Gesture } from './gesture.ts';
-import { NodeTags, Tag } from './node-tags.tsx';
+import { NodeTags, TaggedLine } from './node-tags.tsx';
 import { floatingBar } from './panel-classes.ts';
 import { namesText } from './partitions.ts';
 import { wholeStroke } from './stroke.ts';
-
-const pointsOf = (path: readonly Point[]): string => path.map(({ x, y }) => `${x},${y}`).join(' ');
 
 export function GestureLayer({ tool, gesture }: { tool: Tool; gesture: Gesture | null }): JSX.Element {
   return (
@@ -25,13 +24,13 @@ export function GestureLayer({ tool, gesture }: { tool: Tool; gesture: Gesture |
       >
         {gesture?.tool === 'scissors' && (
           <g className="stroke-danger">
-            <polyline points={pointsOf(wholeStroke(gesture.path))} strokeWidth={1.5} strokeDasharray="8 7" />
-            <polyline points={pointsOf(gesture.path)} strokeWidth={3.5} />
+            <path d={pathOf(wholeStroke(gesture.path))} strokeWidth={1.5} strokeDasharray="8 7" />
+            <path d={pathOf(gesture.path)} strokeWidth={3.5} />
           </g>
         )}
         {gesture?.tool === 'lasso' && (
           <g className="stroke-accent" strokeWidth={2}>
-            <polygon points={pointsOf(gesture.path)} className="fill-accent/10" strokeDasharray="6 5" />
+            <path d={`${pathOf(gesture.path)}Z`} className="fill-accent/10" strokeDasharray="6 5" />
             {gesture.refs.map((ref) => {
               const { x, y, w, h } = gesture.boxes.get(ref)!;
               return <rect key={ref} x={x} y={y} width={w} height={h} rx={Math.min(8, w / 4)} />;
@@ -77,11 +76,8 @@ function Outcome({ gesture }: { gesture: Gesture }): JSX.Element | string {
   return (
     <ul className="flex flex-wrap gap-x-5 gap-y-1">
       {gesture.partitions.map(({ letter, machines, verdict, hasQuorum }) => (
-        <li key={letter} className="flex items-center gap-2">
-          <Tag text={letter} />
-          <span>
-            <b>{namesText(machines)}</b> · <span className={hasQuorum ? '' : 'text-danger'}>{verdict}</span>
-          </span>
+        <li key={letter}>
+          <TaggedLine tag={letter} names={namesText(machines)} text={verdict} isGrave={!hasQuorum} />
         </li>
       ))}
     </ul>

@@ -1,4 +1,5 @@
 /** Works out what a stroke over the current view would do, and does it when the pointer is released. */
+
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { carryOut } from '../../../actions/effects.ts';
@@ -7,9 +8,10 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { openForm } from '../../../state/dialog.ts';
 import type { Box, Point } from '../../../state/geometry.ts';
 import type { Tool } from '../../../state/tools.ts';
+import { centreOf, distanceTo } from '../geometry.ts';
 import type { ObjectBoxes } from '../objects/object-boxes.ts';
 import { type Partition, partitionsAfter } from './partitions.ts';
-import { centreOf, isInside, sideOf, wholeStroke } from './stroke.ts';
+import { isInside, sideOf, wholeStroke } from './stroke.ts';
 
 export type Gesture = { path: readonly Point[]; boxes: ObjectBoxes } & (
   | {
@@ -37,12 +39,10 @@ export function taskDragOf(
   boxes: ObjectBoxes,
   { machines }: Snapshot,
 ): TaskDrag {
-  const to = machines.find(({ name }) => isOver(at, boxes.get(`machine:${name}`)))?.name ?? null;
+  const isUnder = (box?: Box): boolean => box !== undefined && distanceTo(box, at) === 0;
+  const to = machines.find(({ name }) => isUnder(boxes.get(`machine:${name}`)))?.name ?? null;
   return { tool: null, object, from, at, to, boxes };
 }
-
-const isOver = ({ x, y }: Point, box: Box | undefined): boolean =>
-  box !== undefined && x >= box.x && x <= box.x + box.w && y >= box.y && y <= box.y + box.h;
 
 export function gestureOf(tool: Tool, path: readonly Point[], boxes: ObjectBoxes, snapshot: Snapshot): Gesture {
   if (tool === 'lasso') return { tool, path, boxes, refs: refsInside(path, boxes) };

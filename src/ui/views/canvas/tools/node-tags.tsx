@@ -17,6 +17,18 @@ export function Tag({ text }: { text: string }): JSX.Element {
   );
 }
 
+/** A side of a partition or a link, as an entry of a list. */
+export function TaggedLine(props: { tag: string; names: string; text: string; isGrave?: boolean }): JSX.Element {
+  return (
+    <span className="flex min-h-6 items-center gap-2">
+      <Tag text={props.tag} />
+      <span>
+        <b>{props.names}</b> · <span className={props.isGrave ? 'text-danger' : ''}>{props.text}</span>
+      </span>
+    </span>
+  );
+}
+
 interface Props {
   boxes: ObjectBoxes;
   tags: readonly (readonly [machine: string, text: string])[];

@@ -1,5 +1,7 @@
 /** The geometry of what the user draws: a stroke that divides the view in two, and a lasso. */
+
 import type { Box, Point } from '../../../state/geometry.ts';
+import { centreOf } from '../geometry.ts';
 
 /** A stroke whose ends come this close is a loop. */
 const CLOSING_DISTANCE = 28;
@@ -39,8 +41,6 @@ function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
   const turn = (p: Point, q: Point, r: Point) => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
   return turn(a, b, c) > 0 !== turn(a, b, d) > 0 && turn(c, d, a) > 0 !== turn(c, d, b) > 0;
 }
-
-export const centreOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + h / 2 });
 
 /** Returns true if the centre of the box lies inside the path, which is treated as closed. */
 export function isInside(path: readonly Point[], box: Box): boolean {

@@ -11,6 +11,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedPoint } from '../../../state/element-scale.ts';
 import type { Point } from '../../../state/geometry.ts';
 import { type Tool, useTools } from '../../../state/tools.ts';
+import { objectUnder } from '../objects/object-at.ts';
 import { objectBoxes } from '../objects/object-boxes.ts';
 import { finishGesture, type Gesture, gestureOf, type TaskDrag, taskDragOf } from './gesture.ts';
 
@@ -32,8 +33,6 @@ export function useGesture(): Gesture | TaskDrag | null {
 const closest = ({ target }: Event, selector: string): Element | null =>
   target instanceof Element ? target.closest(selector) : null;
 
-const refOf = (event: Event) => closest(event, '[data-ref]')?.getAttribute('data-ref') as ObjectRef | undefined;
-
 function toolFor(event: PointerEvent): Tool | null {
   if (closest(event, '[data-tool-panel]')) return null;
   const tool = useTools.getState().tool ?? (event.altKey ? 'scissors' : event.shiftKey ? 'lasso' : null);
@@ -43,7 +42,7 @@ function toolFor(event: PointerEvent): Tool | null {
 function listen(stage: HTMLElement, onGesture: (gesture: Gesture | TaskDrag | null) => void): () => void {
   const abort = new AbortController();
   const options = { signal: abort.signal, capture: true };
-  let press: { pointer: number; from: Point; tool: Tool | null; tile?: ObjectRef } | null = null;
+  let press: { pointer: number; from: Point; tool: Tool | null; tile?: ObjectRef | null } | null = null;
   let gesture: Gesture | TaskDrag | null = null;
   const longPress = new LongPress();
   /** The click that follows a stroke or a long press must not select anything. */
@@ -62,7 +61,7 @@ function listen(stage: HTMLElement, onGesture: (gesture: Gesture | TaskDrag | nu
     press = { pointer: event.pointerId, from: unzoomedPoint(stage, event), tool: toolFor(event) };
     // Without a mousedown, no text is selected and the map does not pan.
     if (press.tool) return event.preventDefault();
-    const ref = refOf(event);
+    const ref = objectUnder(event);
     if (closest(event, '[data-tile]')) press.tile = ref;
     if (event.pointerType !== 'touch' || !ref) return;
     longPress.begin(() => {
@@ -94,7 +93,7 @@ function listen(stage: HTMLElement, onGesture: (gesture: Gesture | TaskDrag | nu
     end();
   };
   const onClick = (event: MouseEvent): void => {
-    const ref = event.shiftKey ? refOf(event) : undefined;
+    const ref = event.shiftKey ? objectUnder(event) : undefined;
     // A click without a click count came from the keyboard.
     const isIgnored = ignoresClick && event.detail > 0;
     if (!isIgnored && !ref) return;

@@ -1,6 +1,8 @@
 /** Places the labels of messages and requests in the room that the standing labels have left. */
+
 import type { Box, Point } from '../../../state/geometry.ts';
 import type { Measure, Polyline } from '../../canvas/geometry.ts';
+import { centreOf } from '../../canvas/geometry.ts';
 import { around, type Label, placeLabels, within } from '../../canvas/labels/place-labels.ts';
 import type { Sprite } from '../../canvas/marks/sprite.ts';
 import { SMALL_TYPE } from '../../parts/sizes.ts';
@@ -23,8 +25,6 @@ export interface LabelRoom {
 const HEIGHT = 22;
 const CROSS = 18;
 const KEY_WIDTH = 18;
-
-const centreOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + h / 2 });
 
 /** Earlier sprites choose first, and crosses last. A label without room shrinks to a dot, and such a cross is left out. */
 export function placeTravelling(sprites: readonly TravellingLabel[], room: LabelRoom): Sprite[] {

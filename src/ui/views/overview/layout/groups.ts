@@ -1,6 +1,7 @@
 /** The areas behind neighbouring cards: the Raft group, the sides of a partition with the walls between them, and the zones. */
+
 import type { Box } from '../../../state/geometry.ts';
-import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
+import { grown, lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { LOST_AT } from '../../canvas/marks/mark.ts';
 import type { Zone } from '../../canvas/zones.ts';
 import { ADDED, turned } from '../../parts/columns/frame.ts';
@@ -21,8 +22,7 @@ function runsOf({ cards }: Layout, keyOf: (card: Card) => unknown): Card[][] {
 
 function around(run: readonly Card[], margin = MARGIN): Box {
   const [first, last] = [run[0]!.box, run.at(-1)!.box];
-  const [x, y] = [first.x - margin, first.y - margin];
-  return { x, y, w: last.x + last.w + margin - x, h: last.y + last.h + margin - y };
+  return grown({ ...first, w: last.x + last.w - first.x, h: last.y + last.h - first.y }, margin);
 }
 
 /** Stretches a box over the arcs of its cards. */

@@ -4,17 +4,29 @@
  */
 
 import { plural, t } from '@lingui/core/macro';
-import { type JSX, Suspense, useEffect, useMemo, useRef, useState } from 'react';
+import {
+  type JSX,
+  type PointerEvent as ReactPointerEvent,
+  Suspense,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { retrying } from '../../../../lib/retry.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
-import { unzoomedSize } from '../../../state/element-scale.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { unzoomedPoint, unzoomedSize } from '../../../state/element-scale.ts';
 import { firstPaint, useAfterFirstPaint } from '../../../state/first-paint.ts';
+import { useMedia } from '../../../state/hooks.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { useTools, wholeView } from '../../../state/tools.ts';
 import { useMeasure } from '../../canvas/measure.ts';
+import { paintedObjects } from '../../canvas/objects/object-at.ts';
 import { measureIn } from '../../canvas/objects/object-boxes.ts';
 import { type ObjectShape, registerShapes } from '../../canvas/objects/view-shapes.ts';
+import { diagramHandlers } from '../../parts/columns/pointer.ts';
 import { ICON_SHEET } from './icons.tsx';
 import { KillButtons } from './kill-buttons.tsx';
 import { MapPainter } from './map-painter.ts';
@@ -26,6 +38,9 @@ import { ZoneButtons } from './zone-buttons.tsx';
 const MiniMap = lazyWithRetry(() => import('./mini-map.tsx'));
 const MapRequest = lazyWithRetry(() => import('./map-request.tsx'));
 
+/** A target counts from this many pixels away. */
+const SLACK = { pointer: 2, finger: 8 } as const;
+
 export default function ClusterMap(): JSX.Element {
   const place = useRef<HTMLDivElement>(null);
   const lower = useRef<HTMLCanvasElement>(null);
@@ -34,6 +49,9 @@ export default function ClusterMap(): JSX.Element {
   const [scene, setScene] = useState<Scene | null>(null);
   const [focus, setFocus] = useState<ObjectRef | null>(null);
   const measure = useMeasure();
+  const density = window.devicePixelRatio || 1;
+  // The density changes on another screen, and with the browser's zoom.
+  useMedia(`(resolution: ${density}dppx)`);
   const afterPicture = useAfterFirstPaint();
   const summary = useMemo(() => (scene ? summaryOf(scene) : t`Cluster map`), [scene]);
 
@@ -42,32 +60,37 @@ export default function ClusterMap(): JSX.Element {
     const own = new MapPainter(lower.current!, upper.current!, measure, throttled(setScene, 250));
     painter.current = own;
     const unregister = registerShapes('cluster', () => inStage(own.shapes(), place.current));
-    const resize = () => {
-      // The observer may fire once more after unmounting.
-      if (!place.current) return;
-      const { width, height, scale } = unzoomedSize(place.current);
-      own.resize(Math.floor(width), Math.floor(height), (window.devicePixelRatio || 1) * scale);
-    };
-    const observer = new ResizeObserver(resize);
-    observer.observe(place.current!);
-    resize();
-    const forgetDensity = onDensityChange(resize);
-    let unbindPointer: (() => void) | undefined;
+    paintedObjects.set(lower.current!, (event) => {
+      const isTouch = event instanceof PointerEvent && event.pointerType === 'touch';
+      return own.at(unzoomedPoint(lower.current!, event), isTouch ? SLACK.finger : SLACK.pointer);
+    });
+    let unbindZoom: (() => void) | undefined;
     let gone = false;
     void firstPaint.then(async () => {
-      const { bindPointer } = await retrying(() => import('./pointer.ts'));
-      if (!gone && place.current) unbindPointer = bindPointer(place.current, own);
+      const { bindZoom } = await retrying(() => import('./zoom.ts'));
+      if (!gone && place.current) unbindZoom = bindZoom(place.current, own);
     });
     return () => {
-      observer.disconnect();
-      forgetDensity();
       gone = true;
       useTools.setState({ move: null, view: wholeView });
-      unbindPointer?.();
+      unbindZoom?.();
       unregister();
       own.dispose();
     };
   }, []);
+
+  useEffect(() => {
+    const resize = () => {
+      // The observer may fire once more after unmounting.
+      if (!place.current) return;
+      const { width, height, scale } = unzoomedSize(place.current);
+      painter.current?.resize(Math.floor(width), Math.floor(height), density * scale);
+    };
+    const observer = new ResizeObserver(resize);
+    observer.observe(place.current!);
+    resize();
+    return () => observer.disconnect();
+  }, [density]);
 
   useEffect(() => painter.current?.setMeasure(measure), [measure]);
   useEffect(() => painter.current?.setFocus(focus), [focus]);
@@ -79,7 +102,14 @@ export default function ClusterMap(): JSX.Element {
       className="relative h-full min-h-40 w-full touch-none overflow-clip bg-stage"
       ref={place}
     >
-      <canvas aria-label={summary} className="absolute inset-0 h-full w-full" ref={lower} role="img" />
+      <canvas
+        aria-label={summary}
+        className="absolute inset-0 h-full w-full"
+        ref={lower}
+        role="img"
+        {...diagramHandlers}
+        onPointerMove={hover}
+      />
       <canvas className="pointer-events-none absolute inset-0 h-full w-full" ref={upper} />
       {ICON_SHEET}
       {scene && scene.zones.length > 0 && <ZoneButtons scene={scene} />}
@@ -94,6 +124,13 @@ export default function ClusterMap(): JSX.Element {
       {scene && !scene.shown.followed && <KillButtons scene={scene} />}
     </section>
   );
+}
+
+/** The pointer passes from one painted object to the next without leaving its element. */
+function hover(event: ReactPointerEvent<HTMLElement>): void {
+  if (event.buttons !== 0) return;
+  diagramHandlers.onPointerOver?.(event);
+  event.currentTarget.style.cursor = useCluster.getState().hover ? 'pointer' : '';
 }
 
 /** Moves boxes from the map's coordinates to those of the whole view, in which the sidebar comes first. */
@@ -115,22 +152,4 @@ function summaryOf({ leader, nodes, raft }: Scene): string {
     ...(raft ? [`${raft.titles[0]}.`] : []),
     t`The outline that follows lists everything.`,
   ].join(' ');
-}
-
-/** Calls the listener when the pixel density changes, on another screen or with the browser's zoom. */
-function onDensityChange(listener: () => void): () => void {
-  const gone = new AbortController();
-  const listen = () => {
-    const query = matchMedia(`(resolution: ${window.devicePixelRatio}dppx)`);
-    query.addEventListener(
-      'change',
-      () => {
-        listener();
-        listen();
-      },
-      { once: true, signal: gone.signal },
-    );
-  };
-  listen();
-  return () => gone.abort();
 }

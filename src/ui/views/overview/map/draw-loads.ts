@@ -1,12 +1,12 @@
 /** Marks the tasks with a CPU cost on the map: a bar for how busy each is, and the length of a long queue where it fits. */
 
 import type { TaskLoad } from '../../../../protocol/task-load.ts';
-import { type Box, overlaps } from '../../../state/geometry.ts';
+import type { Box } from '../../../state/geometry.ts';
 import { LONG_QUEUE, loadOf, queueText } from '../../../state/task-loads.ts';
 import { busyColour } from '../../canvas/busy-bar.tsx';
 import { planCard, tileBox } from './card-plan.ts';
 import { drawBox, drawText, type Frame } from './frame.ts';
-import { cardBox } from './scene.ts';
+import { cardBox, isInSight } from './scene.ts';
 
 /** A lower tile is marked only while it has a long queue. */
 const BAR_FROM = 10;
@@ -15,8 +15,7 @@ export function drawLoads(frame: Frame): void {
   const { scene, view } = frame;
   if (!scene.shown.taskLoads?.length) return;
   for (const node of scene.nodes) {
-    const card = cardBox(scene, node.name, view);
-    if (!overlaps(card, { x: 0, y: 0, w: scene.width, h: scene.height })) continue;
+    if (!isInSight(scene, cardBox(scene, node.name, view))) continue;
     const plan = planCard(scene, node, view);
     for (const [index, { container }] of node.tiles.entries()) {
       const load = loadOf(scene.shown, container);

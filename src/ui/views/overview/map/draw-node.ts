@@ -40,14 +40,20 @@ export function drawNode(frame: Frame, node: MapNode, plan: CardPlan): void {
 function drawBadge(frame: Frame, node: MapNode, { badge, status }: CardPlan): void {
   if (!badge) return;
   const { accent, card, danger, nodeEdge, onInverse, t2 } = frame.palette;
-  const role = roleOf({ ...node, power: node.conditions[0] !== 'off' });
+  const role = roleOf(node);
   const condition = role === 'worker' && !status ? node.conditions[0] : undefined;
   const usual = role === 'off' || role === 'failed' ? danger : role === 'leader' || node.isManager ? accent : t2;
   const color = condition ? frame.palette[conditionNote(condition).tone] : usual;
   const edge = { color: color === t2 ? nodeEdge : color, width: role === 'candidate' ? 3 : 1 };
   drawBox(frame, badge, badge.h / 2, role === 'leader' ? accent : card, edge);
   const share = badge.h > LINE ? 0.54 : 0.62;
-  drawIcon(frame, condition ?? `role ${role}`, badge, share, role === 'leader' ? onInverse : color);
+  drawIcon(
+    frame,
+    condition ? `node ${condition}` : `role ${role}`,
+    badge,
+    share,
+    role === 'leader' ? onInverse : color,
+  );
 }
 
 function drawWords(frame: Frame, { name, line, belief }: MapNode, { name: title, status, body, foot }: CardPlan): void {

@@ -1,7 +1,9 @@
 /** Finds the object at a point of the screen, and the screen box of an object. */
+
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Box, Point, View } from '../../../state/geometry.ts';
 import { nodeWithId, splitRef, taskWithId } from '../../../state/rows.ts';
+import { distanceTo } from '../../canvas/geometry.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { cardBox, type Scene } from './scene.ts';
 import type { MapTile } from './steady-tile.ts';
@@ -15,6 +17,7 @@ export function objectAt(scene: Scene, view: View, point: Point, slack: number):
     const distances = items.map((item, index) => distanceTo(boxAt(item, index), point));
     return items[distances.indexOf(distances.reduce((least, one) => Math.min(least, one), slack))];
   };
+
   const waiting = nearest(scene.tray?.tiles ?? [], ({ box }) => box);
   if (waiting)
     return waiting.counted && waiting.tile.serviceId ? `service:${waiting.tile.serviceId}` : waiting.tile.ref;
@@ -24,9 +27,6 @@ export function objectAt(scene: Scene, view: View, point: Point, slack: number):
   const tiles = plan.first.h >= SMALLEST_TARGET ? node.tiles : [];
   return nearest(tiles, (_, index) => tileBox(plan, index))?.ref ?? `machine:${node.name}`;
 }
-
-const distanceTo = (box: Box, { x, y }: Point): number =>
-  Math.max(0, box.x - x, x - box.x - box.w, box.y - y, y - box.y - box.h);
 
 /** A node stands for its host, and a container for its task. Returns null if the object is not on the map. */
 export function boxOf(scene: Scene, view: View, ref: ObjectRef): Box | null {

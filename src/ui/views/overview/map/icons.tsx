@@ -1,22 +1,30 @@
 /** Lends the icons of the cards and tiles to the canvas: a hidden sheet renders them, and each is traced into a path on first use. */
+
 import type { JSX } from 'react';
 import type { ImageKind } from '../../../../images/kinds/image-kind.ts';
 import type { Box } from '../../../state/geometry.ts';
-import { type NodeCondition, SYMBOL, symbolPaths } from '../../canvas/node-condition.ts';
+import type { NodeCondition } from '../../canvas/node-condition.ts';
+import { CONDITION_ICONS } from '../../canvas/node-symbol.tsx';
 import type { TaskLook } from '../../canvas/task-condition.ts';
 import { ROLE_ICONS, type Role } from '../../parts/role-badge.tsx';
 import { KIND_ICONS, STATE_ICONS } from '../../parts/task-icon.tsx';
 import type { Frame } from './frame.ts';
 
-type IconName = `role ${Role}` | NodeCondition | `kind ${ImageKind}` | `state ${TaskLook}`;
+type IconName = `role ${Role}` | `node ${NodeCondition}` | `kind ${ImageKind}` | `state ${TaskLook}`;
 
 export const ICON_SHEET: JSX.Element = (
   <div hidden>
-    {Object.entries({ role: ROLE_ICONS, kind: KIND_ICONS, state: STATE_ICONS }).flatMap(([group, icons]) =>
-      Object.entries(icons).map(([name, Icon]) => <Icon key={`${group} ${name}`} data-map-icon={`${group} ${name}`} />),
+    {Object.entries({ role: ROLE_ICONS, node: CONDITION_ICONS, kind: KIND_ICONS, state: STATE_ICONS }).flatMap(
+      ([group, icons]) =>
+        Object.entries(icons).map(([name, Icon]) => (
+          <Icon key={`${group} ${name}`} data-map-icon={`${group} ${name}`} />
+        )),
     )}
   </div>
 );
+
+/** The side of an icon's own square. */
+const SIDE = 24;
 
 /** It keeps its outline as text, which an SVG export needs. */
 export type IconPath = Path2D & { d: string };
@@ -38,7 +46,7 @@ function outlineOf(shape: Element): string {
 
 function trace(name: IconName): IconPath {
   const shapes = [...document.querySelectorAll(`[data-map-icon="${name}"] > *`)];
-  const d = name in symbolPaths ? symbolPaths[name as NodeCondition] : shapes.map(outlineOf).join('');
+  const d = shapes.map(outlineOf).join('');
   const path = Object.assign(new Path2D(d), { d });
   paths.set(name, path);
   return path;
@@ -49,7 +57,7 @@ export function drawIcon({ ctx }: Frame, name: IconName, { x, y, w, h }: Box, sh
   const side = h * share;
   ctx.save();
   ctx.translate(x + (w - side) / 2, y + (h - side) / 2);
-  ctx.scale(side / SYMBOL.size, side / SYMBOL.size);
+  ctx.scale(side / SIDE, side / SIDE);
   ctx.strokeStyle = color;
   ctx.lineWidth = 2.1;
   ctx.lineCap = ctx.lineJoin = 'round';

@@ -1,18 +1,20 @@
 /** Kill or Start for the node or task under the pointer, and for the selected one, which is how keys and fingers reach it. */
+
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import { killContainer, toggleNodePower, useCanFault } from '../../../actions/quick-actions.ts';
+import { killContainer, useCanFault } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { type Box, overlaps } from '../../../state/geometry.ts';
+import type { Box } from '../../../state/geometry.ts';
 import { machineNamed, splitRef } from '../../../state/rows.ts';
 import { useTools } from '../../../state/tools.ts';
-import { PowerButton } from '../../canvas/controls/power-button.tsx';
+import { NodePowerButton } from '../../canvas/controls/power-button.tsx';
 import { boxOf } from './hit-test.ts';
 import type { Scene } from './scene.ts';
+import { isInSight } from './scene.ts';
 import { wholeTile } from './steady-tile.ts';
 
 const HEIGHT = 24;
@@ -24,11 +26,16 @@ export function KillButtons({ scene }: { scene: Scene }): JSX.Element[] {
   const view = useTools((state) => state.view);
   const hasTool = useTools((state) => state.tool !== null);
   if (!useCanFault() || hasTool) return [];
+  const { setHover } = useCluster.getState();
   return [...new Set(refs)].flatMap((ref) => {
     const box = ref && boxOf(scene, view, ref);
-    if (!box || !overlaps(box, { x: 0, y: 0, w: scene.width, h: scene.height })) return [];
+    if (!box || !isInSight(scene, box)) return [];
     const Kill = ref.startsWith('machine:') ? NodeButton : TaskButton;
-    return <Kill key={ref} scene={scene} target={ref} box={box} />;
+    return (
+      <div key={ref} onPointerEnter={() => setHover(ref)} onPointerLeave={() => setHover(null)}>
+        <Kill scene={scene} target={ref} box={box} />
+      </div>
+    );
   });
 }
 
@@ -51,26 +58,11 @@ function NodeButton({ scene, target, box }: Props): JSX.Element | null {
   const { id: name } = splitRef(target);
   const power = useCluster(({ snapshot }) => machineNamed(snapshot, name)?.power);
   if (power === undefined || scene.nodes.find((node) => node.name === name)?.tone === 'laptop') return null;
-  const label = power ? t`Kill ${name}` : t`Start ${name}`;
-  const isInside = box.w >= HOLDS.icon && box.h >= HEIGHT;
-  const word = box.w >= HOLDS.word ? (power ? t`Kill` : t`Start`) : undefined;
+  const words = box.w < HOLDS.icon || box.h < HEIGHT ? 'all' : box.w < HOLDS.word ? 'none' : 'verb';
   const corner = { top: Math.max(0, box.y - 4), right: Math.max(0, scene.width - box.x - box.w) };
-  return (
-    <PowerButton
-      data-kills={target}
-      isOn={power}
-      aria-label={label}
-      tooltip={power ? t`Kill ${name}: cut its power without warning` : t`Start ${name} again`}
-      style={
-        isInside
-          ? { ...SHAPE, ...corner, ...(word ? { paddingInline: 6 } : { width: HEIGHT }) }
-          : attachedTo(box, scene, 'above')
-      }
-      onClick={() => toggleNodePower(name)}
-    >
-      {isInside ? word : label}
-    </PowerButton>
-  );
+  const inside = { ...SHAPE, ...corner, ...(words === 'verb' ? { paddingInline: 6 } : { width: HEIGHT }) };
+  const style = words === 'all' ? attachedTo(box, scene, 'above') : inside;
+  return <NodePowerButton node={name} isOn={power} words={words} style={style} />;
 }
 
 function TaskButton({ scene, target, box }: Props): JSX.Element | null {
@@ -81,12 +73,11 @@ function TaskButton({ scene, target, box }: Props): JSX.Element | null {
   const kill = (button: HTMLElement): void => {
     // The button goes with the container, so a keyboard user's focus returns to the outline.
     if (button.matches(':focus-visible'))
-      button.parentElement?.querySelector<HTMLElement>('[role="treeitem"][tabindex="0"]')?.focus();
+      button.closest('[data-stage]')?.querySelector<HTMLElement>('[role="treeitem"][tabindex="0"]')?.focus();
     killContainer(container);
   };
   return (
     <Button
-      data-kills={target}
       data-control="faults"
       icon={X}
       style={attachedTo(box, scene, 'below')}

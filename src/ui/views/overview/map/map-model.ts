@@ -2,6 +2,7 @@
  * The Overview's model for a cluster that is too large to describe anew for every snapshot. Only nodes whose rows have changed are
  * described again. The others keep their objects, so `===` decides what to repaint.
  */
+
 import { t } from '@lingui/core/macro';
 import { isOutOfContact, isUnreachable } from '../../../../diagnosis/facts/actual-state.ts';
 import { cached } from '../../../../lib/cached.ts';
@@ -9,13 +10,14 @@ import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { reservedByNode } from '../../../state/reservations.ts';
 import { nodeOfMachine, nodeWithId, taskWithId } from '../../../state/rows.ts';
-import { linkNotes } from '../../canvas/link-notes.ts';
 import { hostCondition, type NodeCondition, nodeConditions } from '../../canvas/node-condition.ts';
-import { beliefOf, type StatusLine, statusLine, TIME } from '../../canvas/node-line.ts';
+import { type StatusLine, TIME } from '../../canvas/node-line.ts';
 import { missedHeartbeats } from '../../canvas/node-problems.ts';
-import { type NodeStatus, type Note, nodeStatus, secondsText } from '../../canvas/node-status.ts';
+import { type NodeStatus, type Note, secondsText } from '../../canvas/node-status.ts';
+import { electionTimer } from '../../canvas/node-timer.ts';
 import { GHOST_MICROS, hasEnded, isWantedDown } from '../../canvas/task-states.ts';
 import { cutsOf } from '../../canvas/tools/cuts.ts';
+import { cardNode } from '../../parts/columns/plan.ts';
 import { knownLooks, serviceLooks } from '../../parts/columns/service-looks.ts';
 import { type NodeModel, type OverviewModel, overviewModel } from '../model/model.ts';
 import { sessionOf } from '../model/sessions.ts';
@@ -23,7 +25,7 @@ import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
 import { isSteady, type MapTile, steadyTile, wholeTile } from './steady-tile.ts';
 
 export type MapNode = NodeStatus &
-  Pick<NodeModel, 'name' | 'isManager' | 'session' | 'line' | 'belief'> & {
+  Pick<NodeModel, 'name' | 'isManager' | 'power' | 'session' | 'line' | 'belief'> & {
     tiles: MapTile[];
     conditions: NodeCondition[];
   };
@@ -56,9 +58,9 @@ export class MapModeller {
   describe(snapshot: Snapshot, shown = snapshot): MapModel {
     this.#grouped = groupTasks(snapshot.tasks, this.#grouped);
     const { raft, leader, islands } = this.#updateTiles(snapshot, shown);
-    const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
+    const members = snapshot.quorum?.members.map(({ machine }) => machine);
     const { odd } = cutsOf(snapshot);
-    const common = JSON.stringify([leader, raft?.links, odd, [...members], snapshot.nodes.length, !snapshot.stale]);
+    const common = JSON.stringify([leader, raft?.links, odd, members, snapshot.nodes.length, !snapshot.stale]);
     const nodes = shown.machines.map((machine): MapNode => {
       const { name } = machine;
       const node = nodeOfMachine(snapshot, name);
@@ -69,18 +71,13 @@ export class MapModeller {
         if (known.value.tiles !== tiles) known.value = { ...known.value, tiles };
         return known.value;
       }
-      const status = nodeStatus(machine, node, snapshot);
-      status.notes.push(...linkNotes(name, odd, snapshot.links), ...holdingNotes(machine));
-      const isManager = snapshot.quorum ? members.has(name) : machine.role === 'manager';
-      const belief = beliefOf(machine, node, snapshot);
+      const card = cardNode(machine, snapshot);
       const facts = {
-        ...status,
-        name,
-        isManager,
-        line: timedLine(statusLine(status, belief !== null), machine, snapshot),
-        belief,
+        ...card,
+        notes: [...card.notes, ...holdingNotes(machine)],
+        line: timedLine(card.line, machine, snapshot),
         conditions: nodeConditions(snapshot, machine),
-        session: sessionOf(machine, status, leader, snapshot),
+        session: sessionOf(machine, card, leader, snapshot),
       };
       const text = JSON.stringify(facts);
       const value = known?.text === text && known.value.tiles === tiles ? known.value : { ...facts, tiles };
@@ -186,9 +183,8 @@ function statusInputs(common: string, machine: MachineView, node: NodeView | und
 }
 
 /** Spells out the seconds of the election timer. */
-function timedLine(line: StatusLine, { raft }: MachineView, { now }: Snapshot): StatusLine {
-  if (!raft) return line;
-  const left = secondsText(raft.electionTimerStarted + raft.electionTimeout - now);
+function timedLine(line: StatusLine, machine: MachineView, { now }: Snapshot): StatusLine {
+  const left = secondsText(electionTimer(machine, now)?.left ?? 0);
   return { ...line, wordings: line.wordings.map((text) => text.replace(TIME, left)) };
 }
 

@@ -2,6 +2,7 @@
  * Follows the page's state and schedules the painting of the map's two canvases. The lower one is repainted only where a card has
  * changed. The upper one is repainted at display rate while messages fly, and otherwise with the scene.
  */
+
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { InputRest } from '../../../components/input-rest.ts';
 import { currentPalette } from '../../../look/palette.ts';
@@ -9,7 +10,7 @@ import { type ClusterState, useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { useFilter } from '../../../state/filter.ts';
 import { FrameTask } from '../../../state/frame-task.ts';
-import type { View } from '../../../state/geometry.ts';
+import type { Point, View } from '../../../state/geometry.ts';
 import { PaintMeter } from '../../../state/paint-meter.ts';
 import { usePreview } from '../../../state/preview-state.ts';
 import { useSettings } from '../../../state/settings.ts';
@@ -17,6 +18,7 @@ import { throttled } from '../../../state/throttle.ts';
 import { wholeView } from '../../../state/tools.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
 import type { Measure } from '../../canvas/geometry.ts';
+import { grown } from '../../canvas/geometry.ts';
 import { marksAt } from '../../canvas/marks/mark.ts';
 import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
 import type { ObjectShape } from '../../canvas/objects/view-shapes.ts';
@@ -27,7 +29,7 @@ import { MapModeller } from './map-model.ts';
 import { mapShapes } from './map-shapes.ts';
 import { paintMap } from './paint-map.ts';
 import { paintOverlay } from './paint-overlay.ts';
-import { grown, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 import { Stills } from './stills.ts';
 
 /** While the user zooms a map with more tasks than this, a still image is scaled instead of repainting. */
@@ -127,8 +129,8 @@ export class MapPainter {
   }
 
   /** Returns the object at a point of the map. */
-  at(x: number, y: number, slack: number): ObjectRef | null {
-    return this.#scene && objectAt(this.#scene, this.#view, { x, y }, slack);
+  at(point: Point, slack: number): ObjectRef | null {
+    return this.#scene && objectAt(this.#scene, this.#view, point, slack);
   }
 
   /** Returns the shapes for the transition between views, or null before the first layout. */

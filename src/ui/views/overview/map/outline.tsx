@@ -2,10 +2,12 @@
  * The map as a tree, for keyboards and screen readers: nodes with their tasks, and services. Moving in it moves the selection, and Enter
  * or the menu key opens the context menu. It is invisible until it has the focus or is pinned.
  */
+
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { cached } from '../../../../lib/cached.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
+import { Checkbox } from '../../../components/fields.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { statusIn } from '../../../state/service-status.ts';
 import type { MapNode } from './map-model.ts';
@@ -116,10 +118,11 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
         if (!event.currentTarget.contains(event.relatedTarget)) onFocusRef(null);
       }}
     >
-      <label className="flex min-h-6 items-center gap-2 pb-1 text-small">
-        <input checked={stays} onChange={(event) => setStays(event.target.checked)} type="checkbox" />
-        {t`Keep the outline open`}
-      </label>
+      <Checkbox
+        checked={stays}
+        onChange={setStays}
+        className="min-h-6 gap-2 pb-1 text-small"
+      >{t`Keep the outline open`}</Checkbox>
       <div aria-label={t`Nodes, tasks and services`} onKeyDown={onKeyDown} ref={tree} role="tree">
         {lines.map(({ ref, parent, ...line }) => (
           <OutlineLine

@@ -6,7 +6,7 @@ import { drawNode } from './draw-node.ts';
 import { drawBox, drawCross, drawLine, drawText, type Frame } from './frame.ts';
 import type { Place } from './node-positions.ts';
 import { raftArc, riftLines, sessionDrop } from './routes.ts';
-import { beyondLeader, cardBox, onScreen, type Scene, zoneFoot } from './scene.ts';
+import { beyondLeader, cardBox, isInSight, onScreen, type Scene, zoneFoot } from './scene.ts';
 
 const backdropKey = ({ raft, leader, nodes, islands, shown }: Scene): string =>
   JSON.stringify([raft, leader, islands, !shown.followed, nodes.filter(({ session }) => session).length]);
@@ -14,7 +14,7 @@ const backdropKey = ({ raft, leader, nodes, islands, shown }: Scene): string =>
 /** With `before`, the scene that is on the canvas, only changed cards are painted. Returns how many were. */
 export function paintMap(frame: Frame, before: Scene | null): number {
   const { ctx, scene, view, palette } = frame;
-  const screen = { x: 0, y: 0, w: scene.width, h: scene.height };
+
   const kept = before?.positions === scene.positions && backdropKey(before) === backdropKey(scene) ? before : null;
   const { raft, islands, positions, shown } = scene;
   // Each side of a partition has its own colour, which one band across them would blur.
@@ -29,7 +29,7 @@ export function paintMap(frame: Frame, before: Scene | null): number {
     fill: islands[index]?.hasQuorum ? palette.accentSoft : palette.raise,
   }));
   if (!kept) {
-    ctx.clearRect(0, 0, screen.w, screen.h);
+    ctx.clearRect(0, 0, scene.width, scene.height);
     if (!shown.followed) drawRaftBand(frame, bandColor);
     for (const area of areas)
       drawBox(frame, area, 10, area.fill, islands.length > 0 ? undefined : { color: palette.t2, width: 1 });
@@ -40,7 +40,7 @@ export function paintMap(frame: Frame, before: Scene | null): number {
   for (const [index, node] of scene.nodes.entries()) {
     if (node === kept?.nodes[index]) continue;
     const box = cardBox(scene, node.name, view);
-    if (!overlaps(box, screen)) continue;
+    if (!isInSight(scene, box)) continue;
     if (kept) {
       ctx.fillStyle = areas.find((area) => overlaps(area, box))?.fill ?? (node.isManager ? bandColor : palette.stage);
       ctx.fillRect(box.x, box.y, box.w, box.h);

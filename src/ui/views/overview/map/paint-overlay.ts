@@ -1,14 +1,18 @@
 /** Paints the upper canvas with all that moves or reaches beyond a card: loads, timers, missed heartbeats, messages, titles and the tray. */
+
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { RequestStory } from '../../../../protocol/request-story.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { machineNamed } from '../../../state/rows.ts';
+import { grown } from '../../canvas/geometry.ts';
 import { elapsedShare } from '../../canvas/marks/mark.ts';
 import { isOnSession } from '../../canvas/marks/message-looks.ts';
 import type { MessageMark } from '../../canvas/marks/message-marks.ts';
 import { placed } from '../../canvas/marks/sprite.ts';
+import { electionTimer } from '../../canvas/node-timer.ts';
+import { boxAround } from '../../canvas/request/story-marks.ts';
 import { SMALL_TYPE } from '../../parts/sizes.ts';
 import { planCard } from './card-plan.ts';
 import { drawLoads } from './draw-loads.ts';
@@ -16,7 +20,7 @@ import { drawTile, sizeOf, tileStyle } from './draw-tile.ts';
 import { drawBox, drawCross, drawLine, drawText, type Frame, stroke } from './frame.ts';
 import { partyTile } from './request-lines.ts';
 import { raftArc, sessionDrop, sessionPath } from './routes.ts';
-import { beyondLeader, cardBox, grown, zoneFoot } from './scene.ts';
+import { beyondLeader, cardBox, isInSight, zoneFoot } from './scene.ts';
 
 /** More of these would hide the nodes, whose own edges tell the same. */
 const MOST = { brokenSessions: 6, labels: 4 } as const;
@@ -27,9 +31,9 @@ export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now:
   ctx.clearRect(0, 0, scene.width, scene.height);
   drawLoads(frame);
   for (const node of scene.nodes) {
-    const raft = node.hasTimer && machineNamed(scene.shown, node.name)?.raft;
-    const badge = raft && planCard(scene, node, view).badge;
-    if (badge) drawTimer(frame, badge, 1 - (now - raft.electionTimerStarted) / raft.electionTimeout);
+    const timer = node.hasTimer && electionTimer(machineNamed(scene.shown, node.name), now);
+    const badge = timer && planCard(scene, node, view).badge;
+    if (badge) drawTimer(frame, badge, timer.left / timer.total);
   }
   const { followed } = scene.shown;
   if (followed) drawParties(frame, followed);
@@ -66,11 +70,9 @@ function drawParties(frame: Frame, { steps }: RequestStory): void {
   }
 }
 
-const around = ({ x, y }: Point, w: number, h = w): Box => ({ x: x - w / 2, y: y - h / 2, w, h });
-
 /** Returns a box around a point, kept between the sides of the map. Returns null, and takes no room, if it would cover one of `taken`. */
 function claim({ scene, view }: Frame, taken: Box[], at: Point, w: number, h: number): Box | null {
-  const box = around(at, w, h);
+  const box = boxAround(at, w, h);
   box.x = Math.max(view.x, Math.min(view.x + scene.width * view.k - w, box.x));
   if (taken.some((other) => overlaps(other, box))) return null;
   taken.push(box);
@@ -79,12 +81,10 @@ function claim({ scene, view }: Frame, taken: Box[], at: Point, w: number, h: nu
 
 function drawBrokenSessions(frame: Frame): void {
   const { scene, view, palette } = frame;
-  const { positions, width: w, height: h } = scene;
+  const { positions } = scene;
   const edge = { color: palette.danger, width: 2 };
   const broken = scene.nodes
-    .filter(
-      ({ name, session }) => session?.state === 'broken' && overlaps(cardBox(scene, name, view), { x: 0, y: 0, w, h }),
-    )
+    .filter(({ name, session }) => session?.state === 'broken' && isInSight(scene, cardBox(scene, name, view)))
     .sort((a, b) => Number(!a.session?.missed) - Number(!b.session?.missed))
     .slice(0, MOST.brokenSessions);
   const cutOff = beyondLeader(scene);
@@ -110,7 +110,7 @@ function drawBrokenSessions(frame: Frame): void {
     for (let beat = 0; beat < limit; beat++) {
       const at = { x: box.x + 13 + beat * BEAT_PITCH, y: box.y + 9 };
       if (beat < count) drawCross(frame, at, palette.danger);
-      else drawBox(frame, around(at, 9), 4.5, null, { color: palette.t3, width: 1 });
+      else drawBox(frame, boxAround(at, 9), 4.5, null, { color: palette.t3, width: 1 });
     }
     drawText(frame, [text], { ...box, x: box.x + beats }, { color: palette.danger, weight: 600 });
   }
@@ -151,12 +151,12 @@ function drawMessage(frame: Frame, flight: MessageMark, at: Point & { leftwards:
     label && !isLost && labels.length < MOST.labels
       ? claim(frame, labels, at, scene.measure(label, SMALL_TYPE, 700) + 16, 22)
       : null;
-  const mark = box ?? around(at, label ? 14 : 10);
+  const mark = box ?? boxAround(at, label ? 14 : 10);
   if (!box && labels.some((other) => overlaps(other, mark))) return;
   if (isLost) {
-    drawBox(frame, around(at, 16), 8, palette.danger);
+    drawBox(frame, boxAround(at, 16), 8, palette.danger);
     drawCross(frame, at, palette.onInverse);
-  } else if (kind === 'node-heartbeat') drawBox(frame, around(at, 9), 4.5, palette.t3);
+  } else if (kind === 'node-heartbeat') drawBox(frame, boxAround(at, 9), 4.5, palette.t3);
   else if (isOnSession(kind)) {
     const { fill, ink } =
       hueIndex === undefined ? { fill: palette.stage, ink: palette.t1 } : serviceIdentity(hueIndex, theme);

@@ -1,6 +1,8 @@
 /** The map as data. It is the same at every zoom: the inside of a card is laid out when it is painted. */
+
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { Box, View } from '../../../state/geometry.ts';
+import { overlaps } from '../../../state/geometry.ts';
 import type { Size } from '../../canvas/element-size.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import { MOST_SIDES } from '../../canvas/tools/cuts.ts';
@@ -67,7 +69,7 @@ export function onScreen({ x, y, w, h }: Box, view: View): Box {
 export const cardBox = ({ positions }: Scene, name: string, view: View): Box =>
   onScreen(positions.places.get(name)!, view);
 
-export const grown = ({ x, y, w, h }: Box, by: number): Box => ({ x: x - by, y: y - by, w: w + 2 * by, h: h + 2 * by });
+export const isInSight = ({ width: w, height: h }: Scene, box: Box): boolean => overlaps(box, { x: 0, y: 0, w, h });
 
 /** Returns the screen boxes of a zone's title and of its power button, which needs room for a pointer. */
 export function zoneFoot({ positions }: Scene, index: number, view: View): { title: Box; button: Box | null } {

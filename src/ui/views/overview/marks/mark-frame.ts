@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
 import { lengthOf, type Measure, pointAlong, withArrowhead } from '../../canvas/geometry.ts';
+import { arrowAlong } from '../../canvas/marks/dot.ts';
 import { marksAt, nextChange } from '../../canvas/marks/mark.ts';
 import { isOnSession } from '../../canvas/marks/message-looks.ts';
 import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
@@ -137,14 +138,15 @@ function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Mom
   const end = mark.isLost ? breakOn(layout, line) : mark.end;
   const place = placed({ ...mark, start: phase === 'rests' ? end : mark.start, end }, line, moment);
   const { leftwards } = place.at;
-  const direction = layout.isSideways ? (line[0]!.y < line.at(-1)!.y ? 'down' : 'up') : leftwards ? 'left' : 'right';
+
   const data = {
     flight: kind,
     ...about,
     secret: message.secrets && label ? '' : undefined,
-    arrow: moment.isStill ? direction : undefined,
+    arrow: moment.isStill ? '' : undefined,
   };
-  const sprite = { key, className: 'overview-flight', data, style, ...place };
+  const pointing = moment.isStill ? `--arrow: ${arrowAlong(line)};` : '';
+  const sprite = { key, className: 'overview-flight', data, style: style + pointing, ...place };
   if (phase === 'rests') return { sprite: shrunk({ ...sprite, text: '✕' }) };
   const text = label && messageText(mark, layout, leftwards);
   const arrow = { ...trail, line: withArrowhead(line) };

@@ -1,23 +1,18 @@
 /** Says that the managers count tasks that no longer run. It is shown only while their belief differs from the truth. */
+
 import { t } from '@lingui/core/macro';
-import { Crown } from 'lucide-react';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { Tag } from '../../../components/tag.tsx';
 import { type ClusterState, useCluster } from '../../../state/cluster-store.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { dockerRemark, statusIn } from '../../../state/service-status.ts';
+import { BeliefLabel } from '../../canvas/node-symbol.tsx';
 
 export function BeliefTag(): JSX.Element | null {
   const [text, hint] = useCluster(useShallow(beliefOf));
   const isHidden = useHiddenParts(({ hidden }) => hidden.includes('managers'));
   if (!text || isHidden) return null;
-  return (
-    <Tag tone="accent" data-hint={hint} className="mx-2.5 mt-1 mb-1 h-5 flex-none">
-      <Crown size={13} aria-hidden="true" className="flex-none" />
-      {text}
-    </Tag>
-  );
+  return <BeliefLabel text={text} hint={hint} className="mx-2.5 mt-1 mb-1 h-5 flex-none" />;
 }
 
 function beliefOf({ snapshot, withheld }: ClusterState): [text?: string, hint?: string] {

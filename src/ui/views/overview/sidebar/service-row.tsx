@@ -1,4 +1,5 @@
 /** One service: its colour, its name, and its replica count between the buttons that scale it. Slots and image follow below. */
+
 import { t } from '@lingui/core/macro';
 import { ArrowUpCircle, Minus, Plus, Undo2 } from 'lucide-react';
 import { Fragment, type JSX, memo } from 'react';
@@ -11,6 +12,7 @@ import { Tooltip } from '../../../components/tooltip.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { openForm } from '../../../state/dialog.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
+import { objectProps, useEmphasis } from '../../canvas/objects/object-props.ts';
 import { wordsOf } from '../../canvas/short-names.ts';
 import { ServiceIcon } from '../../parts/task-icon.tsx';
 import { shortImage } from '../../parts/tile.ts';
@@ -32,7 +34,7 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
   const { service, label, isFailing, slots, hasImage, isTight, isOverfull } = props;
   const { id, name, image, desired, mode } = service;
   const ref: ObjectRef = `service:${id}`;
-  const isSelected = useCluster(({ selection, picked }) => selection === ref || picked.includes(ref));
+  const isSelected = useEmphasis(ref) === 'selected';
   const hidesScale = useHiddenParts(({ hidden }) => hidden.includes('scale'));
   const isScalable = useCanChange() && !hidesScale && (mode === 'replicated' || mode === 'replicated-job');
   const status = useServiceStatus(service);
@@ -41,17 +43,12 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
   // An incident hides why tasks are missing.
   const note = useCluster((state) => state.withheld !== null) ? '' : status.note || failures;
   const noteColour = isFailing || note === failures ? 'text-danger' : 'text-t3';
-  const { select, setHover, openMenu } = useCluster.getState();
+  const { 'data-ref': _, onClick, ...pointing } = objectProps(ref);
   const stepper = { 'data-control': 'scale', size: 'small', variant: isTight ? 'quiet' : 'default' } as const;
   return (
     <li
       aria-label={summary}
-      onPointerEnter={() => setHover(ref)}
-      onPointerLeave={() => setHover(null)}
-      onContextMenu={(event) => {
-        event.preventDefault();
-        openMenu(ref, event.clientX, event.clientY);
-      }}
+      {...pointing}
       className={`rounded-control px-1.5 phone:py-0.5 ${hasImage ? 'not-last:mb-1.5' : ''} ${isSelected ? 'bg-accent-soft' : ''}`}
     >
       <div className="flex items-center">
@@ -60,7 +57,7 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
             type="button"
             data-ref={ref}
             aria-pressed={isSelected}
-            onClick={() => select(ref)}
+            onClick={onClick}
             className={`flex min-w-0 grow items-center gap-1 rounded-tag text-left phone:min-h-11 ${isTight ? 'min-h-6' : 'min-h-7'}`}
           >
             <ServiceIcon hueIndex={service.hueIndex} image={image} />

@@ -81,7 +81,7 @@ export function tilesByMachine(
     else if (!machine || !isUndelivered(task, machine)) add(task.machine, tile, task);
     // The task waits at the leader, until the mark of its assignment takes over.
     else if (!isWantedDown(task) && !isTravelling(task, snapshot))
-      add(null, { ...tile, isAssigned: true, label: `${tile.label} → ${machine.name}` });
+      add(null, { ...tile, label: `${tile.label} → ${machine.name}` });
   }
 
   if (shown.tasks !== snapshot.tasks) return tiles;

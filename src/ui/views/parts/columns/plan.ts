@@ -5,7 +5,6 @@ import { nodeOfMachine } from '../../../state/rows.ts';
 import { type Island, islandsOf } from '../../canvas/islands.ts';
 import { linkNotes } from '../../canvas/link-notes.ts';
 import { type Belief, beliefOf, statusLine } from '../../canvas/node-line.ts';
-import { nodeOrder } from '../../canvas/node-order.ts';
 import { nodeStatus } from '../../canvas/node-status.ts';
 import { withoutSharedPrefix } from '../../canvas/short-names.ts';
 import { cutsOf } from '../../canvas/tools/cuts.ts';
@@ -37,31 +36,36 @@ export interface ColumnPlan {
   drawings: Drawing[];
 }
 
+/** Describes a node for its card, in a column or on the map. */
+export function cardNode(machine: MachineView, snapshot: Snapshot): Omit<ColumnNode, 'shortName' | 'island'> {
+  const { name, power, role } = machine;
+  const node = nodeOfMachine(snapshot, name);
+  const status = nodeStatus(machine, node, snapshot);
+  status.notes.push(...linkNotes(name, cutsOf(snapshot).odd, snapshot.links));
+  const belief = beliefOf(machine, node, snapshot);
+  const isManager = snapshot.quorum?.members.some((member) => member.machine === name) ?? role === 'manager';
+  return { ...status, line: statusLine(status, belief !== null), belief, name, isManager, power };
+}
+
 export function columnPlan(snapshot: Snapshot, machines: readonly MachineView[], asked: AskedDrawings): ColumnPlan {
   const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
   const shortNames = withoutSharedPrefix(machines.map(({ name }) => name));
-  const { odd } = cutsOf(snapshot);
   const islands = islandsOf(snapshot);
-  const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
-  const nodes = machines.map((machine, index): ColumnNode => {
-    const { name, power } = machine;
-    const node = nodeOfMachine(snapshot, name);
-    const status = nodeStatus(machine, node, snapshot);
-    status.notes.push(...linkNotes(name, odd, snapshot.links));
-    const belief = beliefOf(machine, node, snapshot);
-    return {
-      ...status,
-      line: statusLine(status, belief !== null),
-      belief,
-      name,
+  const nodes = machines.map(
+    (machine, index): ColumnNode => ({
+      ...cardNode(machine, snapshot),
       shortName: shortNames[index]!,
-      isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
-      power,
-      island: islands.findIndex(({ hosts }) => hosts.includes(name)),
-    };
-  });
+      island: islands.findIndex(({ hosts }) => hosts.includes(machine.name)),
+    }),
+  );
+  const zoneOf = ({ name, isManager }: ColumnNode): number => {
+    const at = zones.findIndex(({ hosts }) => hosts.includes(name));
+    return at < 0 && !isManager ? zones.length : at;
+  };
   return {
-    nodes: nodes.sort(nodeOrder(snapshot, zones)),
+    nodes: nodes.sort(
+      (a, b) => a.island - b.island || zoneOf(a) - zoneOf(b) || Number(b.isManager) - Number(a.isManager),
+    ),
     networks: networksOf(snapshot),
     zones,
     islands,

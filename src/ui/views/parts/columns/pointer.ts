@@ -1,20 +1,26 @@
-/** Handles selection, hover and the context menu for every element with a `data-ref`, at the picture's root. */
+/** Handles selection, hover and the context menu for every object in a picture, drawn or painted, at the picture's root. */
 
 import type { DOMAttributes, MouseEvent } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { showTerminal } from '../../../state/dock.ts';
+import { splitRef } from '../../../state/rows.ts';
+import { objectUnder } from '../../canvas/objects/object-at.ts';
 
 /** Tooltips are portals, whose events bubble through React although they lie outside the picture. */
 function targetOf({ target, currentTarget }: MouseEvent): Element | null {
   return target instanceof Element && currentTarget.contains(target) ? target : null;
 }
 
-function refAt(event: MouseEvent): ObjectRef | null {
-  return (targetOf(event)?.closest('[data-ref]')?.getAttribute('data-ref') as ObjectRef | undefined) ?? null;
-}
+const refAt = (event: MouseEvent): ObjectRef | null => targetOf(event) && objectUnder(event.nativeEvent);
 
 const isAction = (event: MouseEvent): boolean => targetOf(event)?.closest('[data-action]') !== null;
+
+function nodeAt(event: MouseEvent): string | undefined {
+  const ref = refAt(event);
+  if (ref?.startsWith('machine:')) return splitRef(ref).id;
+  return targetOf(event)?.closest<HTMLElement>('[data-node]')?.dataset.node;
+}
 
 /** The node that the last single click fell on. */
 let clickedNode: string | undefined;
@@ -23,7 +29,7 @@ export const diagramHandlers: DOMAttributes<HTMLElement> = {
   // A double click on a card opens its terminal, whatever the second click falls on.
   onClickCapture(event) {
     if (event.detail < 2) {
-      clickedNode = isAction(event) ? undefined : targetOf(event)?.closest<HTMLElement>('[data-node]')?.dataset.node;
+      clickedNode = isAction(event) ? undefined : nodeAt(event);
     } else if (clickedNode !== undefined) {
       event.stopPropagation();
       showTerminal(clickedNode);
