@@ -1,4 +1,5 @@
 /** The one status of a node, for every view: its role, and notes on whatever is unusual. `node-line.ts` sums it up. */
+
 import { plural, t } from '@lingui/core/macro';
 import { hasLeft, isOutOfContact, isStranger, isUnreachable } from '../../../diagnosis/facts/actual-state.ts';
 import { isCountdownIdle, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
@@ -19,6 +20,7 @@ import {
   shareText,
 } from '../../state/reservations.ts';
 import { conditionNote, hostCondition, type NodeCondition } from './node-condition.ts';
+import { downTimer, electionTimer } from './node-timer.ts';
 
 /** `down`: the managers have marked it Down, but it is alive. */
 export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'down' | 'unreachable' | 'outside' | 'laptop';
@@ -102,13 +104,13 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
 /** Returns the notes with their countdowns spelled out, for a view that does not follow the clock between snapshots. */
 export function timedNotes(
   notes: readonly Note[],
-  { raft }: MachineView,
+  machine: MachineView,
   node: NodeView | undefined,
   now: Micros,
 ): Note[] {
-  const ends = { down: node?.silence?.downAt, election: raft && raft.electionTimerStarted + raft.electionTimeout };
+  const timers = { down: downTimer(node, now), election: electionTimer(machine, now) };
   return notes.map((note) =>
-    note.countdown ? { ...note, text: countdownText(note.countdown, (ends[note.countdown] ?? 0) - now) } : note,
+    note.countdown ? { ...note, text: countdownText(note.countdown, timers[note.countdown]?.left ?? 0) } : note,
   );
 }
 

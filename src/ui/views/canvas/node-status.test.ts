@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { steadySwarm } from '../../../testing/fixtures/ui/snapshots.ts';
+import { secondsText, timedNotes } from './node-status.ts';
+
+test('the countdown of an election timer stands still while the timer is held', () => {
+  const [manager] = steadySwarm({ managers: 3, workers: 0, services: [] }).machines;
+  const raft = { ...manager!.raft!, electionTimerStarted: 0, electionTimeout: 15e6, heldAt: 6e6 };
+  const [note] = timedNotes(
+    [{ text: '', tone: 'accent', countdown: 'election' }],
+    { ...manager!, raft },
+    undefined,
+    60e6,
+  );
+  expect(note!.text).toBe(`Election in ${secondsText(9e6)}`);
+});
