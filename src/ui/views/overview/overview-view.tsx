@@ -110,7 +110,7 @@ export function Overview(): JSX.Element {
           <ScrollCue inset={kept + (layout && layout.height > pictureHeight ? listInset : 0)} />
           <BelowPicture kept={keepsService ? kept : null}>
             <div
-              className={`flex gap-1.5 bg-stage px-2 py-0.5 ${barHeight > 0 && !keepsService ? 'sticky bottom-0 z-1' : ''}`}
+              className={`flex gap-1.5 bg-stage px-2 py-0.5 ${layout?.isSideways ? 'flex-row-reverse' : ''} ${barHeight > 0 && !keepsService ? 'sticky bottom-0 z-1' : ''}`}
             >
               <ClientsBar />
               {hasServiceBar && <ServicesBar />}

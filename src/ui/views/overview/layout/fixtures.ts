@@ -83,8 +83,9 @@ export function fixturesOf(
 
 function missedFixture({ session, notes }: NodeModel, w: number, mayWrap: boolean, ruler: Ruler): Unsized {
   const { count, limit } = session!.missed!;
-  const isCounting = notes.some(({ countdown }) => countdown === 'down');
-  const texts = isCounting ? [countdownWith('down', TIME), t`Down in ${TIME}`] : [t`${count} missed`];
+  const isCounting = !session!.isLater && notes.some(({ countdown }) => countdown === 'down');
+  const counted = session!.isLater ? [] : [t`${count} missed`];
+  const texts = isCounting ? [countdownWith('down', TIME), t`Down in ${TIME}`] : counted;
   const hearts = Math.min(limit, Math.floor(w / HEART));
   const beside = fitting(texts, w - hearts * HEART - 5, ruler);
   const text = beside ?? (mayWrap ? fitting([...texts, ...(isCounting ? [TIME] : [])], w, ruler) : undefined) ?? '';

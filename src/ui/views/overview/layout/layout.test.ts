@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { layoutOf, modelOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
 import { taskOf, withMachine, withNode } from '../../../../testing/fixtures/ui/snapshots.ts';
+import { fillRoom } from '../../parts/columns/fill.ts';
 import { layoutOverview } from './layout.ts';
 
 const LAPTOP = { width: 1138, height: 402 };
@@ -158,4 +159,42 @@ test("the caption's task is a square of its own where its name has no room", () 
   const phone = { width: 390, height: 480, clients: 'below', measure: (text) => text.length * 7 };
   const [first] = layoutOverview(model, phone, [ref]).cards.get('node1').tiles;
   expect([first.tile.ref, first.counted]).toEqual([ref, undefined]);
+});
+
+test('a volume that has the tasks of its node counted leaves the other nodes their squares', () => {
+  const volumes = ['a', 'b'].map((name) => ({ name, anonymous: false, createdAt: 0, containers: [] }));
+  const { cards } = layoutOf(withMachine(testCluster(3, 2, web(160)), 'node3', { volumes }), LAPTOP);
+  expect(['node2', 'node3'].map((name) => cards.get(name).tiles.length)).toEqual([32, 1]);
+});
+
+test('a named task among many gives up its icon before its Kill button', () => {
+  const single = ['db', 'result'].map((name) => ({ name, replicas: 1, networks: [] }));
+  const { tiles } = modelOf(testCluster(1, 0, [...web(200), ...single])).nodes[0];
+  const room = { box: { x: 0, y: 0, w: 150, h: 51 }, rails: 0, isSideways: false, measure: (text) => text.length * 7 };
+  const named = fillRoom(tiles, [room], 0, []).tiles.filter(({ counted }) => !counted);
+  expect(named.map(({ face }) => [face.size, ...face.lines])).toEqual([
+    ['line', 'db.1'],
+    ['line', 'result.1'],
+  ]);
+});
+
+test('of several silent nodes, only the next to be marked Down counts the seconds', () => {
+  const silent = (cluster, name, left) =>
+    withNode(withMachine(cluster, name, { power: false }), name, {
+      silence: { heardAt: 0, downAt: cluster.now + left, periods: 3 },
+    });
+  const { cards } = layoutOf(silent(silent(testCluster(3, 2, web(5)), 'node4', 9e6), 'node5', 7e6), LAPTOP);
+  expect(['node4', 'node5'].map((name) => cards.get(name).fixtures[0].text)).toEqual(['', 'Down in 00 s']);
+});
+
+test("on its side, the ports stand clear of their card, on the clients' line", () => {
+  const cluster = testCluster(3, 2, web(5));
+  const services = cluster.services.map((one) => ({
+    ...one,
+    ports: [{ published: 5001, target: 80, mode: 'ingress', protocol: 'tcp' }],
+  }));
+  const { cards, clientLine } = layoutOf({ ...cluster, services }, { width: 390, height: 497 });
+  const { box, ports } = cards.get('node1');
+  expect(ports[0].x).toBe(clientLine);
+  expect(ports[0].x - ports[0].width / 2).toBeGreaterThan(box.x + box.w);
 });

@@ -61,7 +61,10 @@ export function layoutOverview(model: OverviewModel, space: Space, subject: read
     });
   };
   const fillings = fillEvenly(
-    model.nodes.map(({ tiles, session }) => ({ tiles, isSqueezed: Boolean(session?.missed) })),
+    model.nodes.map(({ tiles, session, holdings }) => ({
+      tiles,
+      isSqueezed: Boolean(session?.missed) || holdings.volumes.length > 0,
+    })),
     (index, least) => filled(model.nodes[index]!, index, least),
   );
   const cards = model.nodes.map((node, index): [string, Card] => {

@@ -1,5 +1,7 @@
 /** Lays out a node's published ports: each has a box of its own on the card's far edge, as far as there is room. */
+
 import type { Box, Point } from '../../../state/geometry.ts';
+import { PORT_STRIP } from '../../parts/columns/frame.ts';
 import { SMALL_TYPE, TARGET } from '../../parts/sizes.ts';
 import type { NodeModel } from '../model/model.ts';
 
@@ -16,8 +18,6 @@ export interface PlacedPort extends Point {
 /** Every character of the label's typeface is this wide. */
 const CHARACTER = SMALL_TYPE * 0.6;
 const GAP = 5;
-/** On its side, a box reaches from the networks to the clients' line. */
-const WIDEST_ON_SIDE = 54;
 
 export const portBox = ({ x, y, width }: PlacedPort): Box => ({
   x: x - width / 2,
@@ -39,7 +39,7 @@ export function placePorts(
   const all = [...new Set([...dialledPorts, ...ports, ...lackingPorts])];
   const modeOf = (port: number): PlacedPort['mode'] =>
     hostPorts.includes(port) ? 'host' : ports.includes(port) ? 'ingress' : 'unpublished';
-  const widest = isSideways ? WIDEST_ON_SIDE : card.w;
+  const widest = isSideways ? PORT_STRIP - 4 : card.w;
   const boxOf = (numbers: number[], isShort: boolean): Unplaced => {
     const [first, more] = [numbers[0]!, numbers.length > 1 ? ` +${numbers.length - 1}` : ''];
     const host = modeOf(first) === 'host' && !isShort ? [`host :${first}${more}`] : [];
@@ -69,7 +69,7 @@ export function placePorts(
   return boxes.map((box, index) => {
     const along = Math.round(start + lengthOf(boxes.slice(0, index)) + sizeOf(box) / 2);
     return isSideways
-      ? { ...box, x: card.x + card.w, y: card.y + along }
+      ? { ...box, x: card.x + card.w + PORT_STRIP / 2, y: card.y + along }
       : { ...box, x: card.x + along, y: card.y + card.h };
   });
 }

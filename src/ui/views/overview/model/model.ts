@@ -26,7 +26,7 @@ import { type Passage, passageOf } from './passage.ts';
 import { type RaftModel, raftOf } from './raft-model.ts';
 import { type Rank, ranksOf } from './ranking.ts';
 import { imageText, transferOf } from './registry.ts';
-import { fatalSilence, lostRelay, type Session, sessionOf } from './sessions.ts';
+import { fatalSilence, isDueLater, lostRelay, type Session, sessionOf } from './sessions.ts';
 
 export interface NodeModel extends ColumnNode, Ports {
   address: string;
@@ -136,6 +136,8 @@ export function overviewModel(
     const own = tiles.get(name) ?? [];
     const session = sessionOf(machine, column, leader, snapshot);
     if (session && asked['node-heartbeat'] !== undefined) session.missed ??= fatalSilence(name, snapshot, past());
+    // Several countdowns at once would compete, unless they are the lesson.
+    if (session?.missed && asked['node-heartbeat'] === undefined) session.isLater = isDueLater(name, snapshot);
     if (session && isSending) session.lostRelay = lostRelay(name, snapshot, recent);
     return {
       ...column,

@@ -12,6 +12,8 @@ export interface Session {
   state: 'open' | 'seeking' | 'broken';
   /** Present while the leader counts towards marking the node Down, and afterwards if the heartbeats are asked for. */
   missed?: { count: number; limit: number };
+  /** Another node will be marked Down before this one. */
+  isLater?: boolean;
   /** The manager whose failure makes the node register again. */
   lostRelay?: string;
 }
@@ -32,6 +34,12 @@ export function fatalSilence(host: string, snapshot: Snapshot, events: readonly 
   if (node?.state !== 'down' || !node.message.startsWith('heartbeat failure')) return undefined;
   const event = events.findLast(({ kind, objects }) => kind === 'node.silent' && objects.includes(`node:${node.id}`));
   return event?.kind === 'node.silent' ? { count: event.data.periods, limit: event.data.periods } : undefined;
+}
+
+/** Tells whether the leader will mark another node Down first. */
+export function isDueLater(host: string, snapshot: Snapshot): boolean {
+  const own = nodeOfMachine(snapshot, host)?.silence?.downAt ?? 0;
+  return snapshot.nodes.some(({ silence, state }) => silence && state !== 'down' && silence.downAt < own);
 }
 
 /** Returns null for a host outside this swarm, and where the managers do not tell. */

@@ -28,11 +28,13 @@ const { height: HEIGHT, gap: GAP } = TILE_SIZES.square;
 const HEADING = 13;
 /** The ways to arrange squares, best first. A heading stands above its squares, at the start of their row, or wherever there is room. */
 const ARRANGEMENTS = [
-  { place: 'above', isBrief: false },
-  { place: 'before', isBrief: false },
-  { place: 'above', isBrief: true },
-  { place: 'before', isBrief: true },
-  { place: 'anywhere', isBrief: true },
+  { place: 'above', naming: named },
+  { place: 'before', naming: named },
+  { place: 'above', naming: namedWithoutIcon },
+  { place: 'before', naming: namedWithoutIcon },
+  { place: 'above', naming: brieflyNamed },
+  { place: 'before', naming: brieflyNamed },
+  { place: 'anywhere', naming: brieflyNamed },
 ] as const;
 /** The height of a count whose words need two lines. */
 const TWO_LINES = 34;
@@ -75,8 +77,9 @@ export function squareTiles(
         a[0]!.hueIndex - b[0]!.hueIndex,
     );
     for (const arrangement of ARRANGEMENTS) {
-      const alone = arrangement.isBrief ? brieflyNamed : named;
-      const all = runs.flatMap((run) => (run.length > 1 ? headed(run, arrangement, room) : alone(run[0]!, room)));
+      const all = runs.flatMap((run) =>
+        run.length > 1 ? headed(run, arrangement, room) : arrangement.naming(run[0]!, room),
+      );
       const placed = flowed(all, room.box);
       if (placed.length === all.length)
         return { tiles: placed.filter((one) => 'face' in one), headings: placed.filter((one) => 'text' in one) };
@@ -94,13 +97,13 @@ export function squareTiles(
 /** If even the shortest heading is too wide, the squares' colour has to tell their service. */
 function headed(
   run: readonly Tile[],
-  { place, isBrief }: (typeof ARRANGEMENTS)[number],
+  { place, naming }: (typeof ARRANGEMENTS)[number],
   { box, measure }: Room,
 ): (Unplaced | UnplacedHeading)[] {
   const tile = run[0]!;
   const [name, states] = [serviceLabelOf(tile), sharedState(run)];
   const [isAbove, opensRow] = [place === 'above', place !== 'anywhere'];
-  const both = (isBrief && !isAbove ? [] : states).map((state) => `${name} · ${state}`);
+  const both = (naming === brieflyNamed && !isAbove ? [] : states).map((state) => `${name} · ${state}`);
   const ruler = rulerOf(measure, SMALL_TYPE, 600);
   const text = fitting([...both, ...(isOld(tile) ? states : []), name], box.w, ruler);
   const squares = run.map((one, index) => ({ ...square(one, measure), opensRow: opensRow && !text && index === 0 }));
@@ -119,11 +122,16 @@ const square = (tile: Tile, measure: Measure): Unplaced => ({
 });
 
 /** Returns a tile of one line that is as wide as its name, its state and its button. */
-function named(tile: Tile, room: Room): Unplaced {
+function named(tile: Tile, room: Room, saved = 0): Unplaced {
   const label = [tile.label, ...sharedState([tile]).slice(0, 1)].join(' · ');
-  const w = Math.min(room.box.w, lineWidth({ label }, room.measure) + TARGET - 4);
+  const w = Math.min(room.box.w, lineWidth({ label }, room.measure) + TARGET - 4 - saved);
   const face = tileFace(plain(tile), 'line', w, room.measure);
   return face ? { tile: plain(tile), face, w } : brieflyNamed(tile, room);
+}
+
+/** A tile gives up its icon before its button, which a square shows only under the pointer. */
+function namedWithoutIcon(tile: Tile, room: Room): Unplaced {
+  return named(tile, room, TILE_SIZES.line.icon + TILE_SIZES.line.spacing);
 }
 
 /** Returns a square that is as wide as its name, or else an ordinary one. */
@@ -154,11 +162,13 @@ export function countedTiles(tiles: readonly Tile[], room: Room, isKept: IsKept)
   );
   const forms = groups.map((group) => (group.length > 1 ? countForms(group, room) : taskForms(group[0]!, room)));
   const withNames = (count: number): Unplaced[] => forms.map((form, index) => (index < count ? form.brief : form.bare));
-  const whole = flowed(
-    forms.map((form) => form.whole),
-    room.box,
-  );
-  if (whole.length === forms.length) return whole;
+  for (const kind of ['whole', 'lean'] as const) {
+    const placed = flowed(
+      forms.map((form) => form[kind]),
+      room.box,
+    );
+    if (placed.length === forms.length) return placed;
+  }
   const kept = tiles.filter(isKept).length;
   for (let names = forms.length; names >= kept; names--) {
     const placed = flowed(withNames(names), room.box);
@@ -176,11 +186,12 @@ export function countedTiles(tiles: readonly Tile[], room: Room, isKept: IsKept)
   return [];
 }
 
-/** A tile with all that fits the card's width, with only its name, and with only its icon. */
-type Forms = Record<'whole' | 'brief' | 'bare', Unplaced>;
+/** A tile with all that fits the card's width, without its icon, with only its name, and with only its icon. */
+type Forms = Record<'whole' | 'lean' | 'brief' | 'bare', Unplaced>;
 
 const taskForms = (tile: Tile, room: Room): Forms => ({
   whole: named(tile, room),
+  lean: namedWithoutIcon(tile, room),
   brief: brieflyNamed(tile, room),
   bare: square({ ...tile, initial: '' }, room.measure),
 });
@@ -207,7 +218,12 @@ function countForms(counted: Tile[], room: Room): Forms {
   const brief = widened(tile, [...(isOld(tile) ? withState.slice(-1) : []), name], room);
   const old = isOld(tile) ? (withIcon(withState) ?? inTwoLines(states.map((state) => [name, state]))) : null;
   const whole = old ?? withIcon([...withState, name]) ?? brief ?? inTwoLines([[service, figure]]) ?? bare;
-  return { whole: { ...whole, counted }, brief: { ...(brief ?? bare), counted }, bare: { ...bare, counted } };
+  return {
+    whole: { ...whole, counted },
+    lean: { ...whole, counted },
+    brief: { ...(brief ?? bare), counted },
+    bare: { ...bare, counted },
+  };
 }
 
 /** Tasks of several kinds in one figure, which has no service's colour and no `×`. */

@@ -58,6 +58,9 @@ const EDGE = 8;
 /** The clients' line runs this far below the cards. */
 const CLIENT_DROP = 18;
 
+/** On its side, the ports have a strip of this width beside the cards. The clients' line runs through its middle. */
+export const PORT_STRIP = 56;
+
 /** The lines that a drawing adds to a card or its first task: upright, and on its side, where several things share a line. */
 const DRAWING_LINES: Partial<Record<Drawing, [number, number]>> = {
   ranking: [2, 0],
@@ -205,11 +208,11 @@ function sidewaysFrame(plan: ColumnPlan, { width, height: given, clients, inset 
   const least = asked > 0 ? ROW.rowFrom + asked : ROW.least;
   const h = clamp(Math.floor((given - top - foot - sum(gaps)) / count), least, Math.max(least, ROW.most));
   const height = Math.max(given, top + sum(gaps) + count * h + foot);
-  const [left, right] = [Math.round(clamp(width / 9, 36, 80)), width - 34];
+  const [left, right] = [Math.round(clamp(width / 9, 36, 80)), width - PORT_STRIP];
   const pitch = clamp(24 / Math.max(1, networks.length - 1), 3, 8);
-  const last = right - 29;
+  const last = right - 10;
   const lanes = lanesOf(plan, last, pitch);
-  const clientLine = width - 4;
+  const clientLine = right + PORT_STRIP / 2;
   const entry = clients === 'left' ? { x: 0, y: height - 12 } : { x: clientLine, y: height };
   const across = { x: EDGE, w: width - 2 * EDGE - 4 };
   return {
