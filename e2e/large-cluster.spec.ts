@@ -92,3 +92,32 @@ test('the map kills the task under the pointer, and the node that has the focus 
   await page.keyboard.press('Enter');
   await expect(button('Kill node13')).toBeFocused();
 });
+
+test('the map selects on a click, and opens a menu on a right-click and a terminal on a double click @long', async ({
+  swarm,
+  page,
+}) => {
+  await swarm.open('?start=3%2B27');
+  const { spot } = await swarm.locate('machine:node5');
+  await page.mouse.click(spot.x, spot.y, { button: 'right' });
+  await expect(page.getByRole('menu')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.mouse.dblclick(spot.x, spot.y);
+  await expect(swarm.outlineLine(/^node5,/)).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('textbox', { name: /^Terminal.*node5/ })).toBeAttached();
+});
+
+test.describe('with a finger', () => {
+  test.use({ hasTouch: true });
+
+  test('a long press on the map opens the menu of a node @long', async ({ swarm, page, browserName }) => {
+    test.skip(browserName !== 'chromium', 'Only Chromium can hold a touch.');
+    await swarm.open('?start=3%2B27');
+    const { spot } = await swarm.locate('machine:node5');
+    const touch = await page.context().newCDPSession(page);
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [spot] });
+    await expect(page.getByRole('menu')).toBeVisible();
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await expect(page.getByRole('menu', { name: /node5/ })).toBeVisible();
+  });
+});

@@ -33,7 +33,7 @@ export const squareFace = ({ initial }: Tile): TileFace => ({
 });
 
 export const squareWidth = ({ initial }: Tile, measure: Measure): number =>
-  Math.max(TARGET, Math.ceil(measure(initial, SMALL_TYPE, 700)) + 3);
+  Math.max(TILE_SIZES.square.height, Math.ceil(measure(initial, SMALL_TYPE, 700)) + 3);
 
 /** Returns the width at which a tile of one line shows its icon and its name. */
 export function lineWidth({ label }: Pick<Tile, 'label'>, measure: Measure): number {

@@ -1,7 +1,8 @@
 /** Divides a card by its size on screen. As it shrinks it drops its foot, the tiles' words, its status and at last its name. */
+
 import type { Box, View } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import { CARD_FORMS, LINE, SMALL_TYPE, TILE_SIZES } from '../../parts/sizes.ts';
+import { CARD_FORMS, LINE, SMALL_TYPE, TILE_SIZES, type TileSize } from '../../parts/sizes.ts';
 import { lineWidth, squareWidth } from '../../parts/tile-face.ts';
 import type { MapNode } from './map-model.ts';
 import { gridOf } from './node-positions.ts';
@@ -22,6 +23,7 @@ export interface CardPlan extends Head {
   foot: string[];
   /** The first tile. The others follow it in rows. */
   first: Box;
+  size: TileSize;
   gap: number;
   columns: number;
 }
@@ -38,8 +40,8 @@ export function planCard(scene: Scene, node: MapNode, view: View): CardPlan {
   const plates = lines > 0 ? node.notes.flatMap(({ kind, text }) => (kind === 'plate' ? text : [])) : [];
   const foot = lines > 0 ? [...node.meters.map(({ label }) => label), ...plates].slice(0, lines) : [];
   const room = { ...body, h: Math.max(1, body.h - foot.length * LINE) };
-  const { first, gap, columns } = planTiles(node.tiles, room, scene.measure);
-  return { badge, name, status, body, box, foot, first, gap, columns };
+  const { first, size, gap, columns } = planTiles(node.tiles, room, scene.measure);
+  return { badge, name, status, body, box, foot, first, size, gap, columns };
 }
 
 function planHead({ name, isManager, tone, conditions, line }: MapNode, box: Box, measure: Measure): Head {
@@ -72,7 +74,11 @@ function planHead({ name, isManager, tone, conditions, line }: MapNode, box: Box
     : { ...head, body: below(side + 2) };
 }
 
-function planTiles(tiles: MapNode['tiles'], room: Box, measure: Measure): Pick<CardPlan, 'first' | 'gap' | 'columns'> {
+function planTiles(
+  tiles: MapNode['tiles'],
+  room: Box,
+  measure: Measure,
+): Pick<CardPlan, 'first' | 'size' | 'gap' | 'columns'> {
   const { x, y, w, h } = room;
   for (const size of ['large', 'line', 'square'] as const) {
     const { height, gap, inset, icon, spacing } = TILE_SIZES[size];
@@ -86,12 +92,17 @@ function planTiles(tiles: MapNode['tiles'], room: Box, measure: Measure): Pick<C
     const least = widest + (size === 'large' ? inset + icon + spacing : 0) / 2;
     const wide = size === 'square' ? least : Math.min(most, least + STATE_WIDTH);
     if (least <= most)
-      return { first: { x, y, w: wide, h: height }, gap, columns: Math.floor((w + gap) / (wide + gap)) };
+      return { first: { x, y, w: wide, h: height }, size, gap, columns: Math.floor((w + gap) / (wide + gap)) };
   }
   const size = Math.min(TILE_SIZES.square.height, gridOf(Math.max(1, tiles.length), w, h, 1).size);
   const pitch = size >= 4 ? Math.floor(size) : size;
   const gap = pitch >= 12 ? 2 : pitch >= 4 ? 1 : 0;
-  return { first: { x, y, w: pitch - gap, h: pitch - gap }, gap, columns: Math.max(1, Math.floor(w / pitch + 1e-6)) };
+  return {
+    first: { x, y, w: pitch - gap, h: pitch - gap },
+    size: 'square',
+    gap,
+    columns: Math.max(1, Math.floor(w / pitch + 1e-6)),
+  };
 }
 
 export function tileBox({ first: { x, y, w, h }, gap, columns }: CardPlan, index: number): Box {

@@ -5,7 +5,7 @@ import { conditionNote } from '../../canvas/node-condition.ts';
 import { roleOf } from '../../parts/role-badge.tsx';
 import { CARD_FORMS, LINE, SMALL_TYPE } from '../../parts/sizes.ts';
 import { type CardPlan, tileBox } from './card-plan.ts';
-import { drawTile, sizeOf, tileStyle } from './draw-tile.ts';
+import { drawTile, tileStyle } from './draw-tile.ts';
 import { drawBox, drawText, type Edge, type Frame } from './frame.ts';
 import { drawIcon } from './icons.tsx';
 import type { MapNode } from './map-model.ts';
@@ -85,7 +85,7 @@ function drawTiles(frame: Frame, { tiles }: MapNode, plan: CardPlan): void {
   const { ctx, service } = frame;
   for (let index = 0; index < tiles.length; ) {
     const { look, hueIndex, outdated, serviceId } = tiles[index]!;
-    const usual = tileStyle(tiles[index]!, frame, sizeOf(plan.first));
+    const usual = tileStyle(tiles[index]!, frame, plan.size);
     const style = frame.scene.shown.followed ? { ...usual, ink: 'transparent', stateInk: 'transparent' } : usual;
     let end = index + 1;
     while (tiles[end]?.look === look && tiles[end]!.hueIndex === hueIndex && tiles[end]!.outdated === outdated) end++;

@@ -21,9 +21,6 @@ export interface TileStyle extends TaskPaint {
 /** A lower square has no room for its number. */
 const NUMBERED_FROM = 20;
 
-export const sizeOf = ({ h }: Box): TileSize =>
-  h === TILE_SIZES.large.height ? 'large' : h === TILE_SIZES.line.height ? 'line' : 'square';
-
 /** Mixing the colours anew for each of a thousand cards would show. */
 const stylesByFrame = new WeakMap<Frame, Map<string, TileStyle>>();
 
@@ -32,10 +29,10 @@ export function tileStyle(tile: MapTile, frame: Frame, size: TileSize): TileStyl
   const styles = cached(stylesByFrame, frame, () => new Map());
   const key = `${tile.look} ${tile.hueIndex} ${tile.outdated} ${size}`;
   if (styles.has(key)) return styles.get(key)!;
-  const { fill, striped: isMarked } = serviceIdentity(tile.hueIndex, theme);
-  const running = tile.outdated ? `${fill}73` : fill;
-  const speck = tile.look === 'running' ? running : TASK_LOOKS[tile.look].isAlarming ? palette.danger : palette.line2;
-  const style = { ...taskPaint(tile, size === 'square', theme, (token) => palette[token]), size, speck, isMarked };
+  const paint = taskPaint(tile, size === 'square', theme, (token) => palette[token]);
+  const speck =
+    tile.look === 'running' ? paint.surface : TASK_LOOKS[tile.look].isAlarming ? palette.danger : palette.line2;
+  const style = { ...paint, size, speck, isMarked: serviceIdentity(tile.hueIndex, theme).striped };
   styles.set(key, style);
   return style;
 }

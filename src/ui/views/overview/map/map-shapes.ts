@@ -2,7 +2,7 @@
 import type { ObjectShape } from '../../canvas/objects/view-shapes.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { cardStyle } from './draw-node.ts';
-import { sizeOf, tileStyle } from './draw-tile.ts';
+import { tileStyle } from './draw-tile.ts';
 import type { Frame } from './frame.ts';
 import { SMALLEST_TARGET } from './hit-test.ts';
 
@@ -12,7 +12,7 @@ export function mapShapes(frame: Frame): ObjectShape[] {
   return scene.nodes.flatMap((node): ObjectShape[] => {
     const plan = planCard(scene, node, view);
     const tiles = (plan.first.h >= SMALLEST_TARGET ? node.tiles : []).map((tile, index) => {
-      const { surface: fill, edge } = tileStyle(tile, frame, sizeOf(plan.first));
+      const { surface: fill, edge } = tileStyle(tile, frame, plan.size);
       return { ...common, ref: tile.ref, box: tileBox(plan, index), fill, edge, label: '' };
     });
     const { fill, edge } = cardStyle(node, palette, plan);

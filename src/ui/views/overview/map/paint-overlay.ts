@@ -16,7 +16,7 @@ import { boxAround } from '../../canvas/request/story-marks.ts';
 import { SMALL_TYPE } from '../../parts/sizes.ts';
 import { planCard } from './card-plan.ts';
 import { drawLoads } from './draw-loads.ts';
-import { drawTile, sizeOf, tileStyle } from './draw-tile.ts';
+import { drawTile, tileStyle } from './draw-tile.ts';
 import { drawBox, drawCross, drawLine, drawText, type Frame, stroke } from './frame.ts';
 import { partyTile } from './request-lines.ts';
 import { raftArc, sessionDrop, sessionPath } from './routes.ts';
@@ -66,7 +66,7 @@ function drawTimer(frame: Frame, { x, y, w }: Box, left: number): void {
 function drawParties(frame: Frame, { steps }: RequestStory): void {
   for (const place of steps.flatMap(({ sender, receiver }) => [sender, receiver])) {
     const found = place?.is === 'container' && partyTile(frame.scene, frame.view, place);
-    if (found) drawTile(frame, found.tile, found.box, tileStyle(found.tile, frame, sizeOf(found.box)));
+    if (found) drawTile(frame, found.tile, found.box, tileStyle(found.tile, frame, found.size));
   }
 }
 

@@ -1,8 +1,10 @@
 /** The way of a followed request on the map, in screen pixels. Between nodes it keeps to the gaps, so it crosses no other card. */
+
 import type { Party, Place, RequestStep } from '../../../../protocol/request-story.ts';
 import type { Box, Point, View } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
 import { boxAround, usualRest } from '../../canvas/request/story-marks.ts';
+import type { TileSize } from '../../parts/sizes.ts';
 import { isTileOf } from '../../parts/tile.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { riftLines, sessionDrop } from './routes.ts';
@@ -13,11 +15,12 @@ const OUTSIDE = { w: 68, h: 20 } as const;
 /** From a card's lower edge to the line that passes below it. */
 const GUTTER = 3;
 
-export function partyTile(scene: Scene, view: View, party: Party): { tile: MapTile; box: Box } | null {
+export function partyTile(scene: Scene, view: View, party: Party): { tile: MapTile; box: Box; size: TileSize } | null {
   const node = scene.nodes.find(({ name }) => name === party.machine);
   const index = node?.tiles.findIndex((tile) => isTileOf(tile, party)) ?? -1;
   if (!node || index < 0) return null;
-  return { tile: node.tiles[index]!, box: tileBox(planCard(scene, node, view), index) };
+  const plan = planCard(scene, node, view);
+  return { tile: node.tiles[index]!, box: tileBox(plan, index), size: plan.size };
 }
 
 /** A card stands for its ports, its load balancer and a container that is gone. Returns null for a deleted host. */

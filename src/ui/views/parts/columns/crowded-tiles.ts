@@ -66,7 +66,7 @@ export function squareTiles(
   room: Room,
   isKept: IsKept,
 ): { tiles: PlacedTile[]; headings: Heading[] } | null {
-  if (tiles.length * TARGET * HEIGHT > room.box.w * room.box.h) return null;
+  if (tiles.length * HEIGHT ** 2 > room.box.w * room.box.h) return null;
   for (const standsAlone of tiles.some(isKept) ? [isKept, () => false] : [isKept]) {
     const keyOf = (tile: Tile): string =>
       standsAlone(tile) || !tile.initial ? tile.ref : `${serviceLabelOf(tile)} ${tile.hueIndex} ${isOld(tile)}`;
@@ -109,7 +109,7 @@ function headed(
   const squares = run.map((one, index) => ({ ...square(one, measure), opensRow: opensRow && !text && index === 0 }));
   if (!text) return squares;
   // A heading takes the width of whole squares, so that those after it stay in their columns.
-  const w = Math.min(box.w, Math.ceil((ruler(text) + GAP) / (TARGET + GAP)) * (TARGET + GAP) - GAP);
+  const w = Math.min(box.w, Math.ceil((ruler(text) + GAP) / (HEIGHT + GAP)) * (HEIGHT + GAP) - GAP);
   return [{ text, tile, opensRow, ...(isAbove ? { w: box.w, h: HEADING } : { w }) }, ...squares];
 }
 
@@ -145,7 +145,7 @@ function widened(tile: Tile, wordings: readonly string[], { box, measure }: Room
   const ruler = rulerOf(measure, SMALL_TYPE, 700);
   const text = fitting(wordings, box.w - 4, ruler);
   if (!text) return null;
-  const w = Math.min(box.w, Math.max(TARGET, Math.ceil(ruler(text)) + 10));
+  const w = Math.min(box.w, Math.max(HEIGHT, Math.ceil(ruler(text)) + 10));
   return { tile: plain(tile), face: { ...squareFace(tile), lines: [text], icon: null }, w };
 }
 
