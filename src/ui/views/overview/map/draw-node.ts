@@ -5,7 +5,7 @@ import { conditionNote } from '../../canvas/node-condition.ts';
 import { roleOf } from '../../parts/role-badge.tsx';
 import { CARD_FORMS, LINE, SMALL_TYPE } from '../../parts/sizes.ts';
 import { type CardPlan, tileBox } from './card-plan.ts';
-import { drawTile, sizeOf, tileStyle } from './draw-tile.ts';
+import { drawTile, tileStyle } from './draw-tile.ts';
 import { drawBox, drawText, type Edge, type Frame } from './frame.ts';
 import { drawIcon } from './icons.tsx';
 import type { MapNode } from './map-model.ts';
@@ -40,14 +40,20 @@ export function drawNode(frame: Frame, node: MapNode, plan: CardPlan): void {
 function drawBadge(frame: Frame, node: MapNode, { badge, status }: CardPlan): void {
   if (!badge) return;
   const { accent, card, danger, nodeEdge, onInverse, t2 } = frame.palette;
-  const role = roleOf({ ...node, power: node.conditions[0] !== 'off' });
+  const role = roleOf(node);
   const condition = role === 'worker' && !status ? node.conditions[0] : undefined;
   const usual = role === 'off' || role === 'failed' ? danger : role === 'leader' || node.isManager ? accent : t2;
   const color = condition ? frame.palette[conditionNote(condition).tone] : usual;
   const edge = { color: color === t2 ? nodeEdge : color, width: role === 'candidate' ? 3 : 1 };
   drawBox(frame, badge, badge.h / 2, role === 'leader' ? accent : card, edge);
   const share = badge.h > LINE ? 0.54 : 0.62;
-  drawIcon(frame, condition ?? `role ${role}`, badge, share, role === 'leader' ? onInverse : color);
+  drawIcon(
+    frame,
+    condition ? `node ${condition}` : `role ${role}`,
+    badge,
+    share,
+    role === 'leader' ? onInverse : color,
+  );
 }
 
 function drawWords(frame: Frame, { name, line, belief }: MapNode, { name: title, status, body, foot }: CardPlan): void {
@@ -79,7 +85,7 @@ function drawTiles(frame: Frame, { tiles }: MapNode, plan: CardPlan): void {
   const { ctx, service } = frame;
   for (let index = 0; index < tiles.length; ) {
     const { look, hueIndex, outdated, serviceId } = tiles[index]!;
-    const usual = tileStyle(tiles[index]!, frame, sizeOf(plan.first));
+    const usual = tileStyle(tiles[index]!, frame, plan.size);
     const style = frame.scene.shown.followed ? { ...usual, ink: 'transparent', stateInk: 'transparent' } : usual;
     let end = index + 1;
     while (tiles[end]?.look === look && tiles[end]!.hueIndex === hueIndex && tiles[end]!.outdated === outdated) end++;

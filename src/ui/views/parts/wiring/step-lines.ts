@@ -54,7 +54,7 @@ export function stepLine(layout: WiredLayout, story: RequestStory, step: Request
     const arrival = wayToOverlay(layout, beforeBalancer(story, step, place.machine) ?? place, id).at(-1)!;
     const { balancer } = cardOf(layout, place)!;
     // An answer does not pass the list of backends again.
-    if (balancer?.network !== step.network || step.kind === 'reply') return [arrival];
+    if (balancer?.network !== step.network || (step.kind === 'reply' && place !== way[0])) return [arrival];
     return wayFromBalancer(layout, balancer.box, arrival, onward && wayToOverlay(layout, onward, id).at(-1));
   };
   const isOutside = (place: Place): boolean => !('machine' in place) || (place.is === 'node' && caller.is === 'node');
