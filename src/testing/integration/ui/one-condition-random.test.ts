@@ -1,4 +1,4 @@
-/** Over random clusters and faults, every view gives each task the same condition. To add a view, add its row to `VIEWS`. */
+/** Over random clusters and faults, every view gives each task and node the same condition. To add a view, add its row to `VIEWS`. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { moveOf } from '../../../course/format/move.ts';
@@ -6,41 +6,96 @@ import { streamAt } from '../../../engine/kernel/random.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { inspect } from '../../../ui/features/inspector/subject.ts';
-import { summaryOf } from '../../../ui/features/inspector/summary.ts';
+import { type Summary, summaryOf } from '../../../ui/features/inspector/summary.ts';
 import { diagramOf } from '../../../ui/views/application/diagram.ts';
+import { conditionNote } from '../../../ui/views/canvas/node-condition.ts';
 import type { TaskLook } from '../../../ui/views/canvas/task-condition.ts';
+import type { ColumnNode } from '../../../ui/views/parts/columns/plan.ts';
+import { managerFace } from '../../../ui/views/raft/manager-face.ts';
+import { managersOf } from '../../../ui/views/raft/managers.ts';
+import { type Scene, sceneOf } from '../../../ui/views/scheduler/scene.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
-interface Drawn {
+interface DrawnTask {
   ref: ObjectRef;
   look: TaskLook | undefined;
 }
 
-interface View {
-  tasks(snapshot: Snapshot): readonly Drawn[];
-  /** It may leave out only tasks that have stopped. Any other view is checked just for the tasks that it draws. */
-  isComplete: boolean;
+interface DrawnNode {
+  name: string;
+  /** Each phrase that the view writes about the node's role and condition. */
+  words: readonly (string | undefined)[];
+  /** Set by a view that draws the countdown to Down. */
+  isCountingDown?: boolean;
 }
 
-function inOverview(snapshot: Snapshot): Drawn[] {
-  const { nodes, pending } = modelOf(snapshot);
-  return [...nodes.flatMap(({ tiles }) => tiles), ...pending];
+/** A row reads the model that the view's components draw. */
+interface View {
+  /** The view may leave out only tasks that have stopped. */
+  tasks?(snapshot: Snapshot): readonly DrawnTask[];
+  nodes(snapshot: Snapshot): readonly DrawnNode[];
+  /** The nodes whose role and most urgent fault the view must name. Of any other, it must only say nothing wrong. */
+  names: 'all' | 'managers' | 'none';
 }
+
+const phrases = (line: string): string[] => line.split(' · ');
+const onCard = ({ name, line, belief }: ColumnNode): DrawnNode => ({
+  name,
+  words: [...phrases(line.wordings[0]!), belief?.wordings[0]],
+});
+const onColumns = ({ nodes, pending }: Pick<Scene, 'pending'> & { nodes: { tiles: DrawnTask[] }[] }): DrawnTask[] => [
+  ...nodes.flatMap(({ tiles }) => tiles),
+  ...pending,
+];
+
+const UNDECIDED = { subject: null, placement: null, decisions: [], isChosen: false, isPast: false };
+const schedulerScene = (snapshot: Snapshot): Scene => sceneOf(snapshot, snapshot, UNDECIDED, {});
+const applicationTiles = (snapshot: Snapshot) => diagramOf(snapshot, '').shown.flatMap(({ tiles }) => tiles);
+const inspected = (snapshot: Snapshot, ref: ObjectRef): Summary => summaryOf(snapshot, inspect(snapshot, [], ref));
 
 const VIEWS: Record<string, View> = {
-  Application: { tasks: (snapshot) => diagramOf(snapshot, '').shown.flatMap(({ tiles }) => tiles), isComplete: true },
+  Application: {
+    tasks: applicationTiles,
+    // This view draws no nodes, but a tile says when its host is cut off.
+    nodes: (snapshot) =>
+      applicationTiles(snapshot).flatMap(({ host, states }) =>
+        host ? { name: host, words: states.filter((state) => HOST_CONDITIONS.includes(state)) } : [],
+      ),
+    names: 'none',
+  },
+  Raft: {
+    nodes: (snapshot) =>
+      managersOf(snapshot).map(({ name }) => {
+        const { role, fault } = managerFace(name, snapshot)!;
+        return { name, words: [role === 'Follower' ? 'Manager' : role, fault?.text] };
+      }),
+    names: 'managers',
+  },
+  Scheduler: {
+    tasks: (snapshot) => onColumns(schedulerScene(snapshot)),
+    nodes: (snapshot) =>
+      schedulerScene(snapshot).nodes.map((node) => ({
+        ...onCard(node),
+        isCountingDown: node.verdict?.standing === 'silent',
+      })),
+    names: 'all',
+  },
   inspector: {
     tasks: (snapshot) =>
-      snapshot.tasks.map(({ id }) => ({
-        ref: `task:${id}`,
-        look: summaryOf(snapshot, inspect(snapshot, [], `task:${id}`)).look,
-      })),
-    isComplete: true,
+      snapshot.tasks.map(({ id }) => ({ ref: `task:${id}`, look: inspected(snapshot, `task:${id}`).look })),
+    nodes: (snapshot) =>
+      snapshot.machines.map(({ name }) => {
+        const { status, belief } = inspected(snapshot, `machine:${name}`);
+        return { name, words: [...phrases(status), belief], isCountingDown: status.includes('Marked Down in') };
+      }),
+    names: 'all',
   },
 };
 
-const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
+const HOST_CONDITIONS = (['disconnected', 'cut-off'] as const).map((condition) => conditionNote(condition).text);
+
+const SEEDS = Array.from({ length: 24 }, (_, index) => index + 1);
 const STARTS = ['1+2', '3+0', '3+2', '3+6'];
 const MOVES_PER_SEED = 5;
 const SERVICES = [
@@ -59,6 +114,9 @@ const MOVES = [
   '!daemon-pause N',
   '!partition N',
   '!link-cut N M',
+  '!link-clog N M',
+  '!port-close N 2377/tcp',
+  '!disk-full N',
   'N: docker swarm leave --force',
   'N: docker kill $(docker ps -q)',
   'N: docker pause $(docker ps -q)',
@@ -68,15 +126,43 @@ const MOVES = [
   'node1: docker service update -d --force web',
 ];
 
-function expectAgreement(snapshot: Snapshot, story: string): void {
-  const looksOf = (drawn: readonly Drawn[]): Map<ObjectRef, Drawn['look']> =>
+function expectSameTasks(snapshot: Snapshot, story: string): void {
+  const looksOf = (drawn: readonly DrawnTask[]): Map<ObjectRef, DrawnTask['look']> =>
     new Map(drawn.filter(({ ref }) => ref.startsWith('task:')).map(({ ref, look }) => [ref, look]));
-  const expected = looksOf(inOverview(snapshot));
-  for (const [name, { tasks, isComplete }] of Object.entries(VIEWS)) {
+  const expected = looksOf(onColumns(modelOf(snapshot)));
+  for (const [name, { tasks }] of Object.entries(VIEWS)) {
+    if (!tasks) continue;
     const found = looksOf(tasks(snapshot));
     for (const [ref, look] of expected)
-      if (found.has(ref) || (isComplete && look !== 'ended' && look !== 'failed'))
+      if (found.has(ref) || (look !== 'ended' && look !== 'failed'))
         expect(found.get(ref), `${ref} in ${name} after ${story}`).toBe(look);
+  }
+}
+
+/** Views word a countdown for different moments, and only a card counts a node's further faults. */
+const plain = (words: DrawnNode['words']): string[] =>
+  words.flatMap((phrase) => phrase?.replace(/ in [\d.]+\ss$/, ' soon').replace(/ \+\d+$/, '') ?? []);
+
+function expectSameNodes(snapshot: Snapshot, story: string): void {
+  const { nodes } = modelOf(snapshot);
+  for (const [view, { nodes: read, names }] of Object.entries(VIEWS)) {
+    const drawn = read(snapshot);
+    for (const node of nodes) {
+      const { name, role, notes, line, belief, tone, isManager, session } = node;
+      const where = `${name} in ${view} after ${story}`;
+      const own = drawn.filter((one) => one.name === name);
+      const said = plain(own.flatMap(({ words }) => words));
+      // A host that is out of service has the reason in place of its role, and the inspector adds the role.
+      const formerRoles = tone === 'failed' ? ['Manager', 'Worker'] : [];
+      const known = plain([role, ...formerRoles, ...notes.map(({ text }) => text), belief?.wordings[0]]);
+      expect(known, where).toEqual(expect.arrayContaining(said));
+      for (const { isCountingDown } of own)
+        if (isCountingDown !== undefined)
+          expect(isCountingDown, `the countdown of ${where}`).toBe(Boolean(session?.missed));
+      if (names === 'none' || (names === 'managers' && !isManager)) continue;
+      const urgent = line.tone === 'danger' && !line.isOfRaft ? plain(phrases(line.wordings[0]!)) : [role];
+      expect(said, where).toEqual(expect.arrayContaining(urgent));
+    }
   }
 }
 
@@ -91,11 +177,13 @@ test.each(SEEDS)('seed %i', async (seed) => {
     for (const seconds of [0.1, 1, pick([4, 10, 30])]) {
       played.push(String(seconds));
       await player.pass(seconds);
-      expectAgreement(player.world.snapshot(), played.join('; '));
+      const snapshot = player.world.snapshot();
+      expectSameTasks(snapshot, played.join('; '));
+      expectSameNodes(snapshot, played.join('; '));
     }
   };
   for (const name of ['web', 'api']) await play(`node1: docker service create -d --name ${name} ${pick(SERVICES)}`);
-  expect(inOverview(player.world.snapshot())).not.toEqual([]);
+  expect(onColumns(modelOf(player.world.snapshot()))).not.toEqual([]);
 
   for (let step = 0; step < MOVES_PER_SEED; step++) {
     const { machines } = player.world.snapshot();

@@ -52,9 +52,7 @@ export function statusLine({ role, tone, notes }: NodeStatus, hasBelief: boolean
     role,
     ...notes.flatMap(({ text, countdown, kind }) => (countdown || kind === 'plate' ? [] : text)),
   ].join(' · ');
-  const [note, ...others] = notes
-    .filter(({ kind, countdown }) => kind !== 'plate' && countdown !== 'down' && !(kind === 'record' && hasBelief))
-    .sort((a, b) => urgencyOf(b) - urgencyOf(a));
+  const [note, ...others] = byUrgency(notes, hasBelief);
   const isOfRaft = ['leader', 'candidate', 'member'].includes(tone) && (!note || note.kind === 'raft');
   const roles = role === t`Powered off` ? [role, t({ message: 'Off', context: 'a node without power' })] : [role];
   const ownTone = tone === 'failed' ? 'danger' : tone === 'leader' || tone === 'candidate' ? 'accent' : 'plain';
@@ -81,6 +79,12 @@ export function statusLine({ role, tone, notes }: NodeStatus, hasBelief: boolean
     hint,
   };
 }
+
+/** Returns the notes that can take the line, the most urgent first. */
+export const byUrgency = (notes: readonly Note[], hasBelief: boolean): Note[] =>
+  notes
+    .filter(({ kind, countdown }) => kind !== 'plate' && countdown !== 'down' && !(kind === 'record' && hasBelief))
+    .sort((a, b) => urgencyOf(b) - urgencyOf(a));
 
 /** A fault of the host comes first. A wall already shows that a node is cut off, so its part in an election says more. */
 function urgencyOf({ kind, tone, condition }: Note): number {

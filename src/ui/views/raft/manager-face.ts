@@ -2,14 +2,16 @@
 import { t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
-import { type NodeTone, type Note, nodeStatus } from '../canvas/node-status.ts';
+import { machineNamed } from '../../state/rows.ts';
+import { byUrgency } from '../canvas/node-line.ts';
+import type { NodeTone, Note } from '../canvas/node-status.ts';
+import { cardStatus } from '../parts/columns/plan.ts';
 
 export interface ManagerFace {
   role: string;
   tone: NodeTone;
   power: boolean;
-  /** The host's own fault or, if it has none, that it is Down or drained. */
+  /** The fault that its card would name first or, if it has none, that it is drained. */
   fault: Note | undefined;
   /** A candidate's votes. */
   votes: Note | undefined;
@@ -18,15 +20,15 @@ export interface ManagerFace {
 export function managerFace(name: string, snapshot: Snapshot | null): ManagerFace | null {
   const machine = machineNamed(snapshot, name);
   if (!snapshot || !machine) return null;
-  const { role, tone, notes } = nodeStatus(machine, nodeOfMachine(snapshot, name), snapshot);
-  const faults = notes.filter((note) => note.tone === 'danger' && note.kind !== 'record' && !note.countdown);
-  const withCondition = (note: Note): boolean => note.condition !== undefined;
+  const { role, tone, notes, belief } = cardStatus(snapshot, machine);
+  // The ring has its own marks for votes and timers.
+  const [note] = byUrgency(notes, belief !== null).filter(({ kind }) => kind !== 'raft');
   return {
     // Every node on the ring is a manager, so Raft's word says more.
     role: role === t`Manager` && machine.raft?.role === 'follower' ? t`Follower` : role,
     tone,
     power: machine.power,
-    fault: faults.find(withCondition) ?? faults.at(-1) ?? notes.find(withCondition),
+    fault: tone === 'failed' || note?.tone === 'danger' || note?.condition ? note : undefined,
     votes: tone === 'candidate' ? notes.find(({ kind }) => kind === 'raft') : undefined,
   };
 }

@@ -2,12 +2,10 @@
 
 import { t } from '@lingui/core/macro';
 import type { AskedDrawings } from '../../../course/format/page-parts.ts';
-import { isCountdownIdle } from '../../../diagnosis/facts/working-quorum.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
-import { dispatcherOf } from '../canvas/dispatcher-of.ts';
 import { TIME } from '../canvas/node-line.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
 import { hasEnded, isWantedDown } from '../canvas/task-states.ts';
@@ -42,14 +40,12 @@ export function sceneOf(snapshot: Snapshot, shown: Shown, told: Told, asked: Ask
   // The scheduler counts its own picks before they are committed.
   const hostOf = ({ id, machine }: TaskView): string | null => machine ?? picks.get(id) ?? null;
   const tiles = tilesByMachine(snapshot, shown, allLooks(snapshot), { hostOf });
-  const verdictOn =
-    subject && placement
-      ? verdictsOf(placement, subject, snapshot, isPast)
-      : (host: string) => presentLoad(host, snapshot);
+  const decided = subject && placement && verdictsOf(placement, subject, snapshot, isPast);
+  const verdictOn = (node: ColumnNode): Verdict | null => (decided ? decided(node.name) : presentLoad(node, snapshot));
   const plan = columnPlan(snapshot, shown.machines, asked);
   return {
     ...plan,
-    nodes: plan.nodes.map((node) => ({ ...node, tiles: tiles.get(node.name) ?? [], verdict: verdictOn(node.name) })),
+    nodes: plan.nodes.map((node) => ({ ...node, tiles: tiles.get(node.name) ?? [], verdict: verdictOn(node) })),
     pending: tiles.get(null) ?? [],
     subject: subject ? [`task:${objectId(subject.decision.objects, 'task')}`] : [],
     later: new Set(isChosen ? shown.tasks.filter(isLater).map(({ id }) => `task:${id}`) : []),
@@ -76,16 +72,15 @@ function splitAt(
 }
 
 /** Without a decision, a node shows how many tasks the scheduler would count, and the time until it is marked Down. */
-function presentLoad(host: string, snapshot: Snapshot): Verdict | null {
-  const node = nodeOfMachine(snapshot, host);
+function presentLoad({ name, notes }: ColumnNode, snapshot: Snapshot): Verdict | null {
+  const node = nodeOfMachine(snapshot, name);
   if (!node) return null;
   const counted = snapshot.tasks.filter(
     (task) => task.nodeId === node.id && task.state !== 'pending' && !hasEnded(task.state) && !isWantedDown(task),
   );
   const tasks = countText(counted.length);
   const reasons = [t`${tasks} assigned`, tasks];
-  const isSilent = node.silence && dispatcherOf(snapshot) !== null && !isCountdownIdle(node, snapshot);
-  return isSilent
+  return notes.some(({ countdown }) => countdown === 'down')
     ? { standing: 'silent', titles: [t`Down in ${TIME}`], reasons }
     : { standing: 'none', titles: [], reasons };
 }

@@ -6,7 +6,7 @@ import { type Island, islandsOf } from '../../canvas/islands.ts';
 import { linkNotes } from '../../canvas/link-notes.ts';
 import { type Belief, beliefOf, statusLine } from '../../canvas/node-line.ts';
 import { nodeOrder } from '../../canvas/node-order.ts';
-import { nodeStatus } from '../../canvas/node-status.ts';
+import { type NodeStatus, nodeStatus } from '../../canvas/node-status.ts';
 import { withoutSharedPrefix } from '../../canvas/short-names.ts';
 import { cutsOf } from '../../canvas/tools/cuts.ts';
 import { type Zone, zonesOf } from '../../canvas/zones.ts';
@@ -37,22 +37,24 @@ export interface ColumnPlan {
   drawings: Drawing[];
 }
 
+/** Returns all that a node's card says about its condition. */
+export function cardStatus(snapshot: Snapshot, machine: MachineView): NodeStatus & Pick<ColumnNode, 'line' | 'belief'> {
+  const node = nodeOfMachine(snapshot, machine.name);
+  const status = nodeStatus(machine, node, snapshot);
+  status.notes.push(...linkNotes(machine.name, cutsOf(snapshot).odd, snapshot.links));
+  const belief = beliefOf(machine, node, snapshot);
+  return { ...status, line: statusLine(status, belief !== null), belief };
+}
+
 export function columnPlan(snapshot: Snapshot, machines: readonly MachineView[], asked: AskedDrawings): ColumnPlan {
   const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
   const shortNames = withoutSharedPrefix(machines.map(({ name }) => name));
-  const { odd } = cutsOf(snapshot);
   const islands = islandsOf(snapshot);
   const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
   const nodes = machines.map((machine, index): ColumnNode => {
     const { name, power } = machine;
-    const node = nodeOfMachine(snapshot, name);
-    const status = nodeStatus(machine, node, snapshot);
-    status.notes.push(...linkNotes(name, odd, snapshot.links));
-    const belief = beliefOf(machine, node, snapshot);
     return {
-      ...status,
-      line: statusLine(status, belief !== null),
-      belief,
+      ...cardStatus(snapshot, machine),
       name,
       shortName: shortNames[index]!,
       isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
