@@ -64,6 +64,24 @@ for (const start of ['voting-app', '3%2B9'])
     }
   });
 
+test('a partition has its wall and its way back, and a decision that is over has its time', async ({ swarm }) => {
+  const { page, stage } = swarm;
+  await swarm.open('./?view=scheduler&paused');
+  await page.evaluate(() => window.swarmscope.fault('partition', 'node1', ['node4']));
+  await swarm.advance(70);
+  await expect(stage.getByText(/^web\.\d was assigned at \d:\d\d$/)).toBeVisible();
+  const restore = stage.getByRole('button', { name: 'Restore all links' });
+  for (const size of [{ width: 1366, height: 650 }, phoneSize]) {
+    await page.setViewportSize(size);
+    await expect(stage.locator('[data-island]')).toHaveCount(2);
+    await expect(stage.getByRole('region', { name: 'Network faults' })).toContainText('no quorum');
+    await expect(restore).toBeVisible();
+  }
+  await stage.getByRole('button', { name: 'Details' }).click();
+  await restore.click();
+  await expect(restore).toBeHidden();
+});
+
 test('a task that is replaced twice names the node that it left last @long', async ({ swarm }) => {
   await swarm.open('./?view=scheduler&start=3%2B2&paused');
   await swarm.run('node1', 'docker service create -d --name api --constraint node.role==worker nginx');

@@ -31,10 +31,7 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
   const total = quorum?.members.length ?? machines.filter(({ role }) => role === 'manager').length + unlisted;
   const needed = majorityOf(total);
   const running = machines.filter((machine) => isRunningMember(machine, quorum));
-  const groupOf = (manager: MachineView): MachineView[] =>
-    running.filter(
-      (peer) => peer === manager || (areConnected(manager, peer, links) && !raftBlockOf(manager, peer, links)),
-    );
+  const groupOf = (manager: MachineView): MachineView[] => running.filter((peer) => exchangeRaft(manager, peer, links));
   // A leader's control loops stop a moment after it has stepped down.
   const leaders = running
     .filter(({ isLeader, raft }) => isLeader && (raft?.role ?? 'leader') === 'leader')
@@ -78,6 +75,10 @@ export function electedManager({ group, hasQuorum, leader }: Reachability): stri
 /** Each manager dials the others, for replies too, so one that drops its port takes no part in Raft. */
 export const dropsRaft = ({ closedPorts }: { closedPorts: readonly ClosedPort[] }): boolean =>
   closedPorts.some(({ port, protocol }) => port === MANAGER_PORT && protocol === 'tcp');
+
+/** Returns true if the network lets Raft's messages pass between two managers. */
+export const exchangeRaft = (a: MachineView, b: MachineView, links: ReachabilityInput['links']): boolean =>
+  a === b || (areConnected(a, b, links) && !raftBlockOf(a, b, links));
 
 /** A firewall rule or total packet loss that drops the Raft messages from one manager to another. */
 export interface RaftBlock {

@@ -75,3 +75,11 @@ test('a manager behind a firewall is not in contact', async () => {
   const { snapshot } = await play('!port-close node2 2377/tcp', 'wait 16');
   expect(raftStatus(managersOf(snapshot), snapshot, snapshot.now).text).not.toContain('3 of 3');
 });
+
+test('a candidate that cannot reach a majority is not shown as on its way to one', async () => {
+  const { snapshot } = await play('!power-off node1', '!power-off node2', 'wait 45');
+  expect(raftStatus(managersOf(snapshot), snapshot, snapshot.now)).toMatchObject({
+    tally: { yes: ['node3'], no: ['node1', 'node2'] },
+    isHealthy: false,
+  });
+});

@@ -18,15 +18,15 @@ import { boxStyle, type Measure } from '../canvas/geometry.ts';
 import { GoalFlagText } from '../canvas/goals/goal-flag-text.tsx';
 import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
 import type { Moment } from '../canvas/marks/sprite.ts';
+import { Islands, Walls } from '../parts/columns/islands.tsx';
 import { PendingTray } from '../parts/columns/pending-tray.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
+import { ZoneFrames } from '../parts/columns/zone-frames.tsx';
 import { OverviewCard } from './cards/overview-card.tsx';
 import { useTileMotion } from './cards/tile-motion.ts';
-import { ZoneFrames } from './cards/zone-frames.tsx';
 import { labelsOf, type StandingLabels } from './labels/label.ts';
 import { standingLabels } from './labels/standing-labels.ts';
 import { Arcs, RaftBand } from './lane/arcs.tsx';
-import { Islands, Walls } from './lane/islands.tsx';
 import { LaneLabels } from './lane/lane-labels.tsx';
 import { OpenLeader } from './lane/open-leader.tsx';
 import type { Layout } from './layout/layout.ts';
@@ -80,7 +80,7 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
       {...diagramHandlers}
     >
       <RaftBand layout={layout} />
-      <Islands layout={layout} labels={labels} />
+      <Islands layout={layout} titles={labelsOf(labels, 'island')} restore={labelsOf(labels, 'restore')[0]} />
       <ZoneFrames layout={layout} measure={measure} canKill={canKill} />
       {!model.raft && !model.following && !hasLesson && hasShells && <NoSwarmHint layout={layout} />}
       {canKill && !model.following && <CutTargets layout={layout} />}

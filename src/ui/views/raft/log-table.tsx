@@ -107,7 +107,7 @@ function Cells(props: { manager: Manager; layout: LogLayout; commit: number; ver
   const { columns, entrySize } = layout;
   const log = comparableLog(manager);
   const lastIndex = manager.log?.lastIndex;
-  if (manager.isLocked)
+  if (manager.machine.power && manager.machine.swarm === 'locked')
     return (
       <td
         colSpan={columns.length || 1}

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import type { Fault } from '../../../protocol/faults.ts';
-import { contactTally, managersOf, newestWithRole } from './managers.ts';
+import { managersOf } from './managers.ts';
+import { raftStatus } from './status-text.ts';
 
 test('a powered-off manager is shown only while it is a member of the Raft group', () => {
   const cluster = createCluster(scenarioNamed('first-swarm'));
@@ -30,7 +31,6 @@ test.each<[Fault, string[]]>([
   const cluster = createCluster(scenarioNamed('first-swarm'));
   cluster.fault(fault);
   const snapshot = cluster.snapshot();
-  const managers = managersOf(snapshot);
-  const { yes } = contactTally(newestWithRole(managers, 'leader')!, managers, snapshot.links ?? [], snapshot.now);
+  const { yes } = raftStatus(managersOf(snapshot), snapshot, snapshot.now).tally;
   expect(yes.toSorted()).toEqual(names);
 });

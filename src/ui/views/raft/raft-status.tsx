@@ -3,9 +3,10 @@ import { t } from '@lingui/core/macro';
 import { Check, X } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
+import { majorityOf } from '../../../protocol/reachability.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { type Manager, type Tally, without } from './managers.ts';
-import { raftStatus, refusedDemotion } from './status-text.ts';
+import type { Manager } from './managers.ts';
+import { raftStatus, refusedDemotion, type Tally, without } from './status-text.ts';
 
 export function RaftStatus({ managers, now }: { managers: readonly Manager[]; now: Micros }): JSX.Element {
   const links = useCluster((state) => state.snapshot?.links);
@@ -22,7 +23,8 @@ export function RaftStatus({ managers, now }: { managers: readonly Manager[]; no
 }
 
 /** One circle per member, with a bar after the last one that a majority needs. */
-function Pips({ tally: { yes, no, members, quorum } }: { tally: Tally }): JSX.Element {
+function Pips({ tally: { yes, no, members } }: { tally: Tally }): JSX.Element {
+  const quorum = majorityOf(members.length);
   const open = without(members, [...yes, ...no]);
   return (
     <span aria-hidden="true" className="flex max-w-1/2 flex-none flex-wrap items-center gap-0.5">

@@ -9,6 +9,8 @@ import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { boxStyle } from '../canvas/geometry.ts';
 import { placeLabels } from '../canvas/labels/place-labels.ts';
+import { useMeasure } from '../canvas/measure.ts';
+import { SMALL_TYPE } from '../parts/sizes.ts';
 import type { DecisionText } from './decision-text.ts';
 import { decisionsOf } from './decisions.ts';
 import { isHeartbeat } from './kept-messages.ts';
@@ -29,8 +31,8 @@ interface Props {
 
 const DOT = { w: 28, h: 28 };
 const HEARTBEAT = { w: 36, h: 24 };
-/** The width of a short text with an icon, which must be known before it is placed. */
-const widthOf = (text: string): number => Math.ceil(text.length * 6.7) + 30;
+/** A label needs this width for its icon and its padding. */
+const ICON_ROOM = 32;
 
 /** Returns the waiting messages of each direction of a link or, if there are none, one that the latest move has lost. */
 function queuesOf(messages: readonly MessageView[], { movedAt }: RaftHold): MessageView[][] {
@@ -48,6 +50,8 @@ function queuesOf(messages: readonly MessageView[], { movedAt }: RaftHold): Mess
 export function RingLabels({ managers, layout, centers, now }: Props): JSX.Element {
   const hold = useCluster(({ snapshot }) => snapshot?.raftHold ?? null);
   const messages = useCluster(({ snapshot }) => (snapshot?.raftHold ? snapshot.messages : null));
+  const measure = useMeasure();
+  const widthOf = (text: string): number => Math.ceil(measure(text, SMALL_TYPE, 600)) + ICON_ROOM;
   const layer = useRef<HTMLDivElement>(null);
   // After a delivery, the keyboard follows the conversation to the newest message.
   useEffect(() => {

@@ -84,7 +84,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
 
 /** The tag on a manager's upper rim says what is wrong with it, and where it stands in an election. */
 function Remarks({ manager, face: { fault, votes } }: { manager: Manager; face: ManagerFace }): JSX.Element | null {
-  const { isMember, role, hasLockedKeys } = manager;
+  const { isMember, role, machine } = manager;
   const className = `${RIM_TAG} -top-1.5`;
   if (!isMember && role) return <span data-round="" className={`${className} text-danger!`}>{t`Not a member`}</span>;
   const stance = votes && role ? { text: votes.short, hint: votes.hint } : heldStance(manager);
@@ -100,7 +100,7 @@ function Remarks({ manager, face: { fault, votes } }: { manager: Manager; face: 
         {stance && <span data-hint={stance.hint}>{stance.text}</span>}
       </span>
     );
-  return hasLockedKeys && isMember ? (
+  return machine.hasLockedKeys && isMember ? (
     <span data-round="" data-hint={t`After a restart, it needs the unlock key`} className={className}>
       <Lock size={13} aria-hidden="true" />
       {t`Autolock`}

@@ -40,34 +40,15 @@ export function* placesOnLink(layout: RingLayout, from: Point, to: Point, sizes:
   yield* around(centredOn(pointOnLink(from, to, radius, 0.5), sizes.at(-1)!), 3 * radius, 3 * radius);
 }
 
-const DIRECTIONS = [
-  [0, -1],
-  [0, 1],
-  [1, 0],
-  [-1, 0],
-  ...(
-    [
-      [0.5, 1],
-      [0.95, 0.45],
-      [1, 0.85],
-    ] as const
-  ).flatMap(
-    ([a, b]) =>
-      [
-        [a, -b],
-        [-a, -b],
-        [a, b],
-        [-a, b],
-      ] as const,
-  ),
-] as const;
+const TURNS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6].map((part) => (part * Math.PI) / 6);
 
 /** The places on the outside come first, which leaves the links to the messages. */
 export function* placesBeside(layout: RingLayout, center: Point, size: Size): Generator<Box> {
   const [dx, dy] = [layout.radius + size.w / 2, layout.radius + size.h / 2 + 12];
-  const outwardness = ([a, b]: readonly [number, number]): number =>
-    (a * (center.x - layout.width / 2) + b * (center.y - layout.height / 2)) / Math.hypot(a, b);
-  for (const [a, b] of DIRECTIONS.toSorted((one, other) => outwardness(other) - outwardness(one)))
-    yield* around(within(centredOn({ x: center.x + a * dx, y: center.y + b * dy }, size), ringBounds(layout)), 8, 8);
+  const outwards = Math.atan2(center.y - layout.height / 2, center.x - layout.width / 2);
+  for (const turn of TURNS) {
+    const at = { x: center.x + dx * Math.cos(outwards + turn), y: center.y + dy * Math.sin(outwards + turn) };
+    yield* around(within(centredOn(at, size), ringBounds(layout)), 16, 16);
+  }
   yield* around(centredOn(center, size), dx + size.h, dy + size.h);
 }

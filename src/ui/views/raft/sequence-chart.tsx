@@ -25,7 +25,10 @@ const signature = (row: Row): string =>
 const StableRow = memo(
   SequenceRow,
   (a, b) =>
-    a.isTabStop === b.isTabStop && a.managers.join() === b.managers.join() && signature(a.row) === signature(b.row),
+    a.isTabStop === b.isTabStop &&
+    a.time === b.time &&
+    a.managers.join() === b.managers.join() &&
+    signature(a.row) === signature(b.row),
 );
 
 function omissionText({ heartbeats, others }: ChartedMessages['cutOff']): string {
@@ -68,6 +71,7 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
   }, [names, collapse]);
   const { rows, omission } = useThrottled(subscribe, read, REFRESH_MS);
   const managers = names.split(' ');
+  const times = rows.map(({ at }) => timeText(at));
   const newestMessage = rows.findLast((row) => 'peers' in row);
 
   const [scroller, { height }] = useElementSize<HTMLElement>();
@@ -102,9 +106,18 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
           className="relative flex min-h-0 flex-1 flex-col overflow-y-auto pr-2 [scrollbar-gutter:stable]"
         >
           {omission && <p className="px-3 py-0.5 text-small text-t2">{omission}</p>}
+          {managers.length === 1 && (
+            <p className="px-3 py-1 text-center text-small text-t2">{t`A single manager sends no Raft messages.`}</p>
+          )}
           <ol>
-            {rows.map((row) => (
-              <StableRow key={row.key} row={row} managers={managers} isTabStop={row === newestMessage} />
+            {rows.map((row, index) => (
+              <StableRow
+                key={row.key}
+                row={row}
+                time={times[index] === times[index - 1] ? '' : times[index]!}
+                managers={managers}
+                isTabStop={row === newestMessage}
+              />
             ))}
           </ol>
           <div className="relative ml-15 flex-1">

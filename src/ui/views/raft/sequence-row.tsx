@@ -46,20 +46,20 @@ const noteColors: Partial<Record<Note['type'], string>> = {
 /** A row that covers more time than this shows its end, too. */
 const LONG_ROW = 900_000;
 
-/** Only the newest message is a stop of the Tab key. The arrow keys reach the others. */
-export function SequenceRow({
-  row,
-  managers,
-  isTabStop,
-}: {
+interface Props {
   row: Row;
+  /** Empty if the row above has the same time. */
+  time: string;
   managers: readonly string[];
+  /** Only the newest message is a stop of the Tab key. The arrow keys reach the others. */
   isTabStop: boolean;
-}): JSX.Element {
+}
+
+export function SequenceRow({ row, time, managers, isTabStop }: Props): JSX.Element {
   const xOf = (name: string): number => ((managers.indexOf(name) + 0.5) / managers.length) * 100;
   return (
     <li className="flex">
-      <span className="w-15 flex-none self-center pr-1 text-right text-small text-t3">{timeText(row.at)}</span>
+      <span className="w-15 flex-none self-center pr-1 text-right text-small text-t3">{time}</span>
       <div className="relative min-w-0 flex-1">
         <Lifelines managers={managers} lifelines={row.lifelines} />
         {'note' in row ? (

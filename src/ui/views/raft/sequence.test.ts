@@ -154,7 +154,9 @@ describe('the sequence chart', () => {
       { type: 'heartbeat-reply' },
     ]);
     expect(recentRows({ ...input, messages: [] })).toEqual([]);
-    expect(recentRows({ ...input, managers: ['a'], messages: [] })).toMatchObject([{ note: { last: 12 } }]);
+    const single = { ...input, managers: ['a'], messages: [] };
+    expect(recentRows(single)).toEqual([]);
+    expect(recentRows({ ...single, collapse: false })).toMatchObject([{ note: { last: 9 } }, { note: { last: 12 } }]);
   });
 
   it('can show every broadcast and reply', () => {

@@ -138,10 +138,11 @@ export function sequenceRows(input: SequenceInput): Row[] {
 /** The notes that a swarm gets while it is formed. */
 const FORMING: readonly Note['type'][] = ['started', 'candidate', 'leader', 'committed'];
 
-/** Begins with the first message or fault. A single manager sends no messages, and keeps all its rows. */
+/** Begins with the first message or fault. A single manager sends no messages, so it begins with its start, and its commits count as repeats. */
 export function recentRows(input: SequenceInput): Row[] {
   const rows = sequenceRows(input);
-  if (input.managers.length === 1) return rows;
+  if (input.managers.length === 1)
+    return rows.filter((row) => !(input.collapse && 'note' in row && row.note.type === 'committed'));
   const first = rows.findIndex((row) => !('note' in row && FORMING.includes(row.note.type)));
   const recent = first < 0 ? [] : rows.slice(first);
   // While nothing else happens, the heartbeats have room for their replies.

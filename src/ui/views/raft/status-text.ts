@@ -2,18 +2,16 @@
 import { plural, t } from '@lingui/core/macro';
 import { refusalOf } from '../../../diagnosis/findings/command-refused/refusals.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
-import {
-  contactTally,
-  isRunning,
-  type Manager,
-  managersOf,
-  newestWithRole,
-  quorumOf,
-  type Tally,
-  voteTally,
-  without,
-} from './managers.ts';
+import { exchangeRaft, majorityOf } from '../../../protocol/reachability.ts';
+import type { RaftView, Snapshot } from '../../../protocol/snapshot.ts';
+import { isRunning, type Manager, managersOf, newestWithRole, SILENCE } from './managers.ts';
+
+/** A candidate's votes, or the managers that a leader still hears. */
+export interface Tally {
+  yes: readonly string[];
+  no: readonly string[];
+  members: readonly string[];
+}
 
 interface Status {
   text: string;
@@ -21,31 +19,65 @@ interface Status {
   isHealthy: boolean;
 }
 
+type Member = Manager & { raft: RaftView };
+
+/** A host can be a member twice, so each of `others` takes one name away. */
+export const without = (names: readonly string[], others: readonly string[]): readonly string[] =>
+  others.reduce((rest, name) => (rest.includes(name) ? rest.toSpliced(rest.indexOf(name), 1) : rest), names);
+
+/** Names the running managers with which `own` can exchange messages now, including itself. */
+function reachedBy(own: Manager, managers: readonly Manager[], links: Snapshot['links'] = []): string[] {
+  const isClogged = (name: string): boolean =>
+    links.some(
+      ({ from, to, clogged }) => clogged && ((from === own.name && to === name) || (from === name && to === own.name)),
+    );
+  return managers
+    .filter((peer) => isRunning(peer) && exchangeRaft(own.machine, peer.machine, links) && !isClogged(peer.name))
+    .map(({ name }) => name);
+}
+
+/**
+ * Counts the leader and the followers that answer its heartbeats. A follower that is down or cut off drops out at once, before the
+ * leader can notice. Any other fault, such as packet loss, shows as silence.
+ */
+function contactTally(leader: Member, managers: readonly Manager[], links: Snapshot['links'], now: Micros): Tally {
+  const { peers, members } = leader.raft;
+  const reached = reachedBy(leader, managers, links);
+  // A host that left and joined again is listed twice, and only its new member answers.
+  const answering = peers.filter(({ machine, lastHeard }) => reached.includes(machine) && now - lastHeard <= SILENCE);
+  const yes = [leader.name, ...answering.map(({ machine }) => machine)];
+  return { yes, no: without(members, yes), members };
+}
+
+/** A member that the candidate cannot reach counts against it, as a refusal does. */
+function voteTally(candidate: Member, managers: readonly Manager[], links: Snapshot['links']): Tally {
+  const { votesGranted: yes, votesRejected, members } = candidate.raft;
+  const open = without(reachedBy(candidate, managers, links), votesRejected);
+  return { yes, no: without(without(members, yes), without(open, yes)), members };
+}
+
 export function raftStatus(
   managers: readonly Manager[],
-  { links = [], quorum: group }: Pick<Snapshot, 'links' | 'quorum'>,
+  { links, quorum: group }: Pick<Snapshot, 'links' | 'quorum'>,
   now: Micros,
 ): Status {
   const leader = newestWithRole(managers, 'leader');
   if (leader) {
     const tally = contactTally(leader, managers, links, now);
-    const { quorum } = tally;
-    const [count, total] = [tally.yes.length, tally.members.length];
+    const [count, total, quorum] = [tally.yes.length, tally.members.length, majorityOf(tally.members.length)];
     return { text: t`${count} of ${total} in contact, quorum is ${quorum}`, tally, isHealthy: count >= quorum };
   }
   const candidate = newestWithRole(managers, 'candidate');
   if (candidate) {
-    const { name, raft } = candidate;
-    const tally = voteTally(raft);
-    const { quorum } = tally;
-    const votes = tally.yes.length;
+    const tally = voteTally(candidate, managers, links);
+    const [votes, quorum] = [tally.yes.length, majorityOf(tally.members.length)];
     const detail = t`${plural(votes, { one: '# vote', other: '# votes' })}, needs ${quorum}`;
-    return { text: `${name}: ${detail}`, tally, isHealthy: true };
+    return { text: `${candidate.name}: ${detail}`, tally, isHealthy: tally.members.length - tally.no.length >= quorum };
   }
   const members = group?.members.map(({ machine }) => machine) ?? managers.map(({ name }) => name);
   const yes = managers.filter((manager) => manager.isMember && isRunning(manager)).map(({ name }) => name);
-  const [count, total, quorum] = [yes.length, members.length, quorumOf(members.length)];
-  const tally = { yes, no: without(members, yes), members, quorum };
+  const [count, total, quorum] = [yes.length, members.length, majorityOf(members.length)];
+  const tally = { yes, no: without(members, yes), members };
   return { text: t`No leader: ${count} of ${total} running, quorum is ${quorum}`, tally, isHealthy: false };
 }
 
@@ -56,10 +88,10 @@ export function refusedDemotion(snapshot: Snapshot): string | null {
   const managers = managersOf(snapshot);
   const leader = newestWithRole(managers, 'leader');
   if (!leader) return null;
-  const tally = contactTally(leader, managers, snapshot.links ?? [], snapshot.now);
+  const tally = contactTally(leader, managers, snapshot.links, snapshot.now);
   const [count, total] = [tally.yes.length - 1, tally.members.length - 1];
-  const quorum = quorumOf(total);
+  const quorum = majorityOf(total);
   // While the leader has a quorum, only the demotion of a manager in contact can cost it.
-  if (tally.yes.length < tally.quorum || count >= quorum) return null;
+  if (tally.yes.length < majorityOf(tally.members.length) || count >= quorum) return null;
   return t`Demotion refused: ${count} of ${total} would be in contact, ${quorum} needed`;
 }

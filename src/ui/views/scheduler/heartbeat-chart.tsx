@@ -2,15 +2,21 @@
 import { t } from '@lingui/core/macro';
 import { Heart, HeartOff, X } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
+import type { Micros } from '../../../protocol/events.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { heartbeatLog, startHeartbeatLog } from '../../state/heartbeats.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { heartbeatRows, statusText } from './heartbeats.ts';
-import { TimeChart } from './time-chart.tsx';
+import { Legend, TimeChart } from './time-chart.tsx';
 import { useTimeWindow } from './time-window.ts';
 
 const LABEL_WIDTH = 160;
 const RIGHT_MARGIN = 24;
+const MARKS = {
+  sent: <Heart size={12} fill="currentColor" aria-hidden="true" className="text-t2" />,
+  lost: <X size={12} aria-hidden="true" className="text-danger" />,
+  missed: <HeartOff size={13} strokeWidth={3} aria-hidden="true" className="text-danger" />,
+};
 
 export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; width: number }): JSX.Element {
   useEffect(startHeartbeatLog, []);
@@ -19,8 +25,22 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
   const { snapshot } = useCluster.getState();
   const matching = snapshot && { ...snapshot, nodes: snapshot.nodes.filter(({ machine }) => nodes.has(machine)) };
   const rows = matching ? heartbeatRows(matching, heartbeatLog.heartbeats, from) : [];
-  const centered = 'absolute top-1/2 -translate-1/2';
-  const item = 'flex items-center gap-1';
+  const hints = {
+    sent: t`A heartbeat: the node tells a manager that it is alive`,
+    lost: t`A heartbeat that was lost on its way`,
+    missed: t`A heartbeat that was due, and did not arrive`,
+  };
+  const markAt = (at: Micros, kind: keyof typeof MARKS): JSX.Element => (
+    <span
+      key={at}
+      data-missed={kind === 'missed' || undefined}
+      data-hint={hints[kind]}
+      className="absolute top-1/2 -translate-1/2"
+      style={{ left: x(at) }}
+    >
+      {MARKS[kind]}
+    </span>
+  );
   return (
     <>
       <TimeChart name={t`Node heartbeats`} window={window} labelWidth={LABEL_WIDTH}>
@@ -40,38 +60,8 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
                   {t`Reports to its own manager`}
                 </span>
               )}
-              {!row.isOwn &&
-                row.heartbeats.map(({ at, isLost }) =>
-                  isLost ? (
-                    <X
-                      key={at}
-                      data-hint={t`A heartbeat that was lost on its way`}
-                      size={12}
-                      className={`${centered} text-danger`}
-                      style={{ left: x(at) }}
-                    />
-                  ) : (
-                    <Heart
-                      data-hint={t`A heartbeat: the node tells a manager that it is alive`}
-                      key={at}
-                      size={12}
-                      fill="currentColor"
-                      className={`${centered} text-t2`}
-                      style={{ left: x(at) }}
-                    />
-                  ),
-                )}
-              {row.grace?.missed.map((at) => (
-                <HeartOff
-                  key={at}
-                  data-missed=""
-                  data-hint={t`A heartbeat that was due, and did not arrive`}
-                  size={13}
-                  strokeWidth={3}
-                  className={`${centered} text-danger`}
-                  style={{ left: x(at) }}
-                />
-              ))}
+              {!row.isOwn && row.heartbeats.map(({ at, isLost }) => markAt(at, isLost ? 'lost' : 'sent'))}
+              {row.grace?.missed.map((at) => markAt(at, 'missed'))}
             </div>
           </div>
         ))}
@@ -81,24 +71,10 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
           </p>
         )}
       </TimeChart>
-      <ul
-        aria-label={t`Legend`}
-        className="flex flex-none flex-wrap gap-x-3 px-4 py-1 in-data-compact:py-px text-small text-t2"
-      >
-        <li className={item}>
-          <Heart size={12} fill="currentColor" aria-hidden="true" />
-          {t`Heartbeat`}
-        </li>
-        <li className={item}>
-          <X size={12} aria-hidden="true" className="text-danger" />
-          {t`Lost`}
-        </li>
-        <li className={item}>
-          <HeartOff size={13} strokeWidth={3} aria-hidden="true" className="text-danger" />
-          {t`Missed`}
-        </li>
-        <li>{t`When a node is marked Down, its replicas are replaced, if their restart policy allows.`}</li>
-      </ul>
+      <Legend
+        items={{ Heartbeat: MARKS.sent, Lost: MARKS.lost, Missed: MARKS.missed }}
+        note={t`When a node is marked Down, its replicas are replaced, if their restart policy allows.`}
+      />
     </>
   );
 }

@@ -5,6 +5,7 @@
 
 import { t } from '@lingui/core/macro';
 import { isCountdownIdle } from '../../../diagnosis/facts/working-quorum.ts';
+import { groupBy } from '../../../lib/group-by.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { NodeView, Snapshot } from '../../../protocol/snapshot.ts';
 import type { Heartbeat } from '../../state/heartbeats.ts';
@@ -29,13 +30,10 @@ export function heartbeatRows(snapshot: Snapshot, beats: readonly Heartbeat[], f
   const isAnySilent = nodes.some(({ silence }) => silence);
   const isShown = ({ silence, state }: NodeView): boolean =>
     nodes.length <= MOST || (isAnySilent ? silence !== undefined : state === 'down');
-  const byMachine = new Map<string, { at: Micros; isLost: boolean }[]>();
-  for (const { at, from: machine, lost } of beats) {
-    if (at < from || at > now) continue;
-    const own = byMachine.get(machine);
-    if (own) own.push({ at, isLost: lost !== null });
-    else byMachine.set(machine, [{ at, isLost: lost !== null }]);
-  }
+  const byMachine = groupBy(
+    beats.filter(({ at }) => at >= from && at <= now),
+    (beat) => beat.from,
+  );
   const nodeOf = new Map(nodes.map((node) => [node.machine, node]));
   return machines
     .flatMap((machine) => {
@@ -45,7 +43,7 @@ export function heartbeatRows(snapshot: Snapshot, beats: readonly Heartbeat[], f
       const { silence } = node;
       return {
         machine: machine.name,
-        heartbeats: byMachine.get(machine.name) ?? [],
+        heartbeats: (byMachine.get(machine.name) ?? []).map(({ at, lost }) => ({ at, isLost: lost !== null })),
         grace:
           silence && !isCountdownIdle(node, snapshot)
             ? { missed: missedHeartbeats(silence, now), downAt: silence.downAt }

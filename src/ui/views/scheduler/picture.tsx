@@ -2,20 +2,27 @@
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { useCanFault } from '../../actions/quick-actions.ts';
+import { timeText } from '../../narration/time-text.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import type { Box } from '../../state/geometry.ts';
 import { clipped, rulerOf } from '../canvas/fit-words.ts';
 import { boxStyle } from '../canvas/geometry.ts';
 import { useMeasure } from '../canvas/measure.ts';
+import CutStrip from '../canvas/tools/cut-strip.tsx';
+import { type Columns, shoresOf } from '../parts/columns/areas.ts';
 import { type Frame, frameOf, turned } from '../parts/columns/frame.ts';
+import { Walls } from '../parts/columns/islands.tsx';
 import type { Shown } from '../parts/columns/node-tiles.ts';
 import { PendingTray } from '../parts/columns/pending-tray.tsx';
 import { columnPlan, MOST_NODES } from '../parts/columns/plan.ts';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
 import { placeTray } from '../parts/columns/tray.ts';
 import type { StageSplit } from '../parts/columns/use-stage.ts';
+import { ZoneFrames } from '../parts/columns/zone-frames.tsx';
 import { LINE, SMALL_TYPE } from '../parts/sizes.ts';
 import { type Card, cardsOf } from './cards.ts';
+import { Partition } from './partition.tsx';
 import { excerptOf, sceneOf } from './scene.ts';
 import { SchedulerCard } from './scheduler-card.tsx';
 import type { Following } from './use-subject.ts';
@@ -34,7 +41,8 @@ interface Props {
 }
 
 export function Picture({ snapshot, shown, following, stage, corner }: Props): JSX.Element | null {
-  const { placement, subject } = following;
+  const { placement, subject, isOver } = following;
+  const canKill = useCanFault();
   const measure = useMeasure();
   const asked = useDrawings();
   const space = { ...stage.picture, measure, clients: stage.isStacked ? 'below' : 'left' } as const;
@@ -54,39 +62,41 @@ export function Picture({ snapshot, shown, following, stage, corner }: Props): J
   const target = subject?.stage === 'assign' ? cards.find(({ node }) => node.name === placement?.chosen) : undefined;
   const line = { ...frame.title, w: frame.width - corner / stage.zoom - frame.title.x - LABEL_PADDING };
   const task = placement?.task ?? '';
+  const time = timeText(subject?.decision.at ?? 0, 0);
   const ruler = rulerOf(measure, SMALL_TYPE, 700);
   const text = clipped(
-    [t`Assign ${task}`, task],
+    isOver ? [t`${task} was assigned at ${time}`, t`${task} at ${time}`, task] : [t`Assign ${task}`, task],
     line.w / (scene.pending.length > 0 ? 2 : 1) - 2 * LABEL_PADDING,
     ruler,
     'end',
   );
-  const label = {
-    ...line,
-    x: frame.isSideways ? 2 : line.x,
-    w: target ? Math.ceil(ruler(text)) + 2 * LABEL_PADDING : 0,
-  };
-  const tray = placeTray(scene.pending, { ...line, x: line.x + label.w, w: line.w - label.w }, measure);
+  const layout = { ...frame, model: scene };
+  const w = target ? Math.ceil(ruler(text)) + 2 * LABEL_PADDING : 0;
+  const { label, hasArrow } = labelPlace(layout, { ...line, x: frame.isSideways ? 2 : line.x, w }, target);
+  const tray = placeTray(scene.pending, { ...line, x: line.x + w, w: line.w - w }, measure);
   return (
     <div
       className="sched-picture"
       style={{ width: frame.width, height: frame.height, zoom: stage.zoom }}
       {...diagramHandlers}
     >
+      <Partition layout={layout} taken={tray ? [label, tray.box] : [label]} measure={measure} />
+      <ZoneFrames layout={layout} measure={measure} canKill={canKill} />
+      <svg aria-hidden="true" width={frame.width} height={frame.height}>
+        <Walls layout={layout} />
+        {target && hasArrow && <path d={arrowPath(frame, label, target)} />}
+      </svg>
       {target && (
-        <>
-          <svg aria-hidden="true" width={frame.width} height={frame.height}>
-            <path d={arrowPath(frame, label, target)} />
-          </svg>
-          <p className="sched-assignment" style={boxStyle(label)}>
-            {text}
-          </p>
-        </>
+        <p className="sched-assignment" data-over={isOver || undefined} style={boxStyle(label)}>
+          {text}
+        </p>
       )}
       {tray && <PendingTray tray={tray} subject={scene.subject} />}
       {cards.map((card) => (
-        <SchedulerCard key={card.node.name} card={card} scene={scene} />
+        <SchedulerCard key={card.node.name} card={card} scene={scene} canKill={canKill} />
       ))}
+      {/* A filter or an excerpt can leave a single side, and so no wall to tell of the partition. */}
+      {shoresOf(layout).length === 1 && <CutStrip />}
       {hidden > 0 && (
         <p className="absolute inset-x-0 bottom-1 text-center text-t2">
           {plural(hidden, { one: '# more node is not shown.', other: '# more nodes are not shown.' })}
@@ -94,6 +104,15 @@ export function Picture({ snapshot, shown, following, stage, corner }: Props): J
       )}
     </div>
   );
+}
+
+/** No arrow may cross a wall. The label therefore moves to its target's side, or loses the arrow if the lane has no second line. */
+function labelPlace(layout: Columns, usual: Box, target: Card | undefined): { label: Box; hasArrow: boolean } {
+  const side = shoresOf(layout).find(({ island }, index) => index > 0 && island === target?.node.island);
+  if (!side || !target) return { label: usual, hasArrow: true };
+  const label = { ...usual, x: side.box.x + 4, y: usual.h + 2 };
+  const fits = !layout.isSideways && label.w < side.box.w && target.box.y >= 3 * usual.h;
+  return { label: fits ? label : usual, hasArrow: fits };
 }
 
 /** The arrow ends at the node's badge, where messages arrive. */

@@ -134,11 +134,15 @@ export function headingText({ isPreassigned, task, chosen }: Placement, isPendin
   return isPreassigned ? t`Why ${task} is Pending` : t`Why ${task} has no node`;
 }
 
-export function pendingText({ task, requirements, isPreassigned }: Placement, node: string | null): string {
+export function pendingText(placement: Placement, node: string | null, isOver: boolean): string {
+  const { task, requirements, isPreassigned } = placement;
   const list = requirements.join(', ');
-  const replaces = node !== null && t`${task} replaces the task on ${node}.`;
+  const replaces =
+    node !== null && (isOver ? t`${task} replaced the task on ${node}.` : t`${task} replaces the task on ${node}.`);
   if (list) return sentences(replaces, t`${task} requires: ${list}`);
-  return replaces || (isPreassigned ? t`${task} needs a task on every eligible node.` : t`${task} needs a node.`);
+  if (replaces) return replaces;
+  if (isPreassigned) return t`${task} needs a task on every eligible node.`;
+  return isOver ? t`${task} needed a node.` : t`${task} needs a node.`;
 }
 
 export const filterText = ({ eligible, total }: Placement): string =>
@@ -173,7 +177,7 @@ export function rankText({ decidedBy, chosen, service, spread, ranked, isPreassi
   }
 }
 
-export function assignText({ task, chosen }: Placement, isPending: boolean): string {
-  if (chosen !== null) return t`${task} goes to ${chosen}.`;
+export function assignText({ task, chosen }: Placement, isPending: boolean, isOver: boolean): string {
+  if (chosen !== null) return isOver ? t`${task} went to ${chosen}.` : t`${task} goes to ${chosen}.`;
   return isPending ? t`${task} stays Pending until a node can take it.` : t`${task} had to wait.`;
 }

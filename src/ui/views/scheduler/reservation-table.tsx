@@ -1,6 +1,7 @@
 /** Each node's reservations against its capacity, which is what the scheduler's resource filter compares. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -18,12 +19,11 @@ import { TASK_SURFACE } from '../canvas/hue-style.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { taskCondition } from '../canvas/task-condition.ts';
 import { useTaskStyle } from '../parts/task-style.ts';
-import { NodeName } from './node-table.tsx';
+import { NodeName, NodeTable } from './node-table.tsx';
 
 /** A larger cluster shows its fullest nodes. */
 const MOST_ROWS = 50;
 const MOST_PENDING = 3;
-const CELL = 'border-t border-line px-2 py-0.5 in-data-compact:px-1';
 
 const fullest = (reservations: readonly Reservation[]): number =>
   Math.max(...reservations.map(({ reserved, capacity }) => reserved / capacity));
@@ -39,64 +39,50 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
   const heldBy = (id: string | null): TaskView[] =>
     reserving.filter(({ nodeId, state }) => nodeId === id && HOLDING.includes(state));
   const pending = reserving.filter(({ state, desiredState }) => state === 'pending' && desiredState === 'running');
-  const hasCpus = reserving.some(({ reservations }) => reservations?.nanoCpus);
   // On the scale of a larger node, a pending task could seem to fit into a smaller one.
   const smallest = rows[0]?.reservations.map((first, at) =>
     rows.map(({ reservations }) => reservations[at] ?? first).reduce((a, b) => (b.capacity < a.capacity ? b : a)),
   );
   const count = rows.length - MOST_ROWS;
   if (count > 0) rows.sort((a, b) => fullest(b.reservations) - fullest(a.reservations));
+  const note = sentences(
+    count > 0 && t`Nodes with less reserved are not listed: ${count}.`,
+    t`The scheduler counts reservations, not what the tasks really use.`,
+  );
   return (
-    <div className="min-h-0 overflow-y-auto px-2 pb-2">
-      <table className="w-full border-separate border-spacing-0 text-left text-small">
-        <thead className="text-small text-t2">
-          <tr className="h-6 *:px-2 *:font-normal in-data-compact:*:px-1">
-            <th scope="col">{t`Node`}</th>
-            <th scope="col" className={hasCpus ? 'w-2/5' : undefined}>
-              {reservedName('cpu')}
-            </th>
-            <th scope="col" className={hasCpus ? 'w-2/5' : 'w-[55%]'}>
-              {reservedName('memory')}
-            </th>
+    <div className="min-h-0 overflow-y-auto px-2 pb-2 text-small">
+      <NodeTable columns={[reservedName('cpu'), reservedName('memory')]} note={note}>
+        {rows.slice(0, MOST_ROWS).map(({ name, id, reservations }) => (
+          <tr key={name}>
+            <NodeName name={name} />
+            {reservations.map((reservation) => (
+              <ShareCell key={reservation.resource} reservation={reservation} tasks={heldBy(id)} />
+            ))}
           </tr>
-        </thead>
-        <tbody>
-          {rows.slice(0, MOST_ROWS).map(({ name, id, reservations }) => (
-            <tr key={name}>
-              <NodeName name={name} />
-              {reservations.map((reservation) => (
-                <ShareCell key={reservation.resource} reservation={reservation} tasks={heldBy(id)} />
-              ))}
-            </tr>
-          ))}
-          {pending.length > 0 && (
-            <tr>
-              <th scope="row" className={`${CELL} text-danger`}>
-                {t`Pending`}
-                {pending.length > MOST_PENDING && ` (${pending.length})`}
-              </th>
-              {smallest?.map((scale) => (
-                <td key={scale.resource} className={`${CELL} space-y-0.5`}>
-                  {pending.slice(0, MOST_PENDING).map((task) => (
-                    <Share key={task.id} task={task} of={scale} />
-                  ))}
-                </td>
-              ))}
-            </tr>
-          )}
-        </tbody>
-      </table>
-      <p className="border-t border-line px-2 pt-1 text-small text-t2">
-        {count > 0 && `${t`Nodes with less reserved are not listed: ${count}.`} `}
-        {t`The scheduler counts reservations, not what the tasks really use.`}
-      </p>
+        ))}
+        {pending.length > 0 && (
+          <tr>
+            <th scope="row" className="text-danger">
+              {t`Pending`}
+              {pending.length > MOST_PENDING && ` (${pending.length})`}
+            </th>
+            {smallest?.map((scale) => (
+              <td key={scale.resource} className="space-y-0.5 py-0.5">
+                {pending.slice(0, MOST_PENDING).map((task) => (
+                  <Share key={task.id} task={task} of={scale} />
+                ))}
+              </td>
+            ))}
+          </tr>
+        )}
+      </NodeTable>
     </div>
   );
 }
 
 function ShareCell({ reservation, tasks }: { reservation: Reservation; tasks: readonly TaskView[] }): JSX.Element {
   return (
-    <td className={`${CELL} ${isNearlyFull(reservation) ? 'font-bold' : ''}`}>
+    <td className={`py-0.5 w-2/5 ${isNearlyFull(reservation) ? 'font-bold' : ''}`}>
       {shareText(reservation)}
       <div
         data-hint={t`The node's capacity. The grey part is not reserved.`}

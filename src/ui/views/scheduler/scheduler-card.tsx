@@ -1,7 +1,6 @@
 /** Draws a node's card in the Scheduler view, with its tasks and the verdict on it. */
 import { Crown } from 'lucide-react';
 import type { JSX } from 'react';
-import { useCanFault } from '../../actions/quick-actions.ts';
 import { boxStyle } from '../canvas/geometry.ts';
 import { CountdownText } from '../parts/clocks.tsx';
 import { CardTile, Headings } from '../parts/columns/card-tile.tsx';
@@ -12,12 +11,13 @@ import type { Scene } from './scene.ts';
 
 const CORNER = { x: 0, y: 0 };
 
-export function SchedulerCard({ card, scene }: { card: Card; scene: Scene }): JSX.Element {
+export function SchedulerCard({ card, scene, canKill }: { card: Card; scene: Scene; canKill: boolean }): JSX.Element {
   const { node, box, head, tiles, headings, foot, words } = card;
   const { name, verdict, belief } = node;
-  const canKill = useCanFault();
   const isSilent = verdict?.standing === 'silent';
-  const hint = isSilent ? belief?.hint : [verdict?.titles[0], verdict?.reasons[0]].filter(Boolean).join(' · ');
+  const hint = isSilent
+    ? belief?.hint
+    : [verdict?.titles[0] ?? verdict?.hint, verdict?.reasons[0]].filter(Boolean).join(' · ');
   return (
     <NodeCard
       node={node}

@@ -13,6 +13,7 @@ import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
 import { useFailingServices } from '../canvas/failing-services.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
+import CutStrip, { useHasUndrawnCuts } from '../canvas/tools/cut-strip.tsx';
 import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
 import { useStage } from '../parts/columns/use-stage.ts';
 import { DecisionArrows } from './decision-arrows.tsx';
@@ -52,6 +53,8 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const service = hasDetails
     ? (withId(following.serviceId) ?? withId(placement?.serviceId) ?? withId(failing) ?? services[0])
     : withId(placement?.serviceId);
+  // The page leaves a partition to this view, whose details have no picture of it.
+  const hasStrip = !useHasUndrawnCuts() && hasDetails && Boolean(snapshot.links?.length);
   const isWide = stage.width >= TWO_COLUMNS;
   const isCompact = isWide && isCompactView(stage);
   const right = snapshot.checks?.some(({ state }) => state === 'broken') ? CORNER.besideTools : CORNER.usual;
@@ -65,11 +68,11 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
       aria-label={t`Scheduling decision`}
       data-view="scheduler"
       data-compact={isCompact || undefined}
-      className="relative flex h-full flex-col bg-stage"
+      className={`relative flex h-full flex-col bg-stage ${hasStrip ? 'pb-10 phone:pb-28' : ''}`}
     >
       <div
         ref={controls}
-        className="absolute top-0 z-10 flex items-center gap-x-1 rounded-control bg-stage phone:static phone:order-1 phone:flex-wrap phone:justify-end phone:gap-0 phone:px-1"
+        className={`absolute top-0 z-10 flex items-center gap-x-1 rounded-control phone:static phone:order-1 phone:flex-wrap phone:justify-end phone:gap-0 phone:px-1 ${stage.isStacked ? 'bg-stage' : ''}`}
         style={{ right }}
       >
         {snapshot.services.length > 0 && (
@@ -101,7 +104,7 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
                 className={`@container relative px-5 text-small ${isWide ? 'w-1/2 flex-none overflow-y-auto' : 'pb-2'}`}
               >
                 {placement ? (
-                  <DecisionTable placement={placement} nodes={nodes} isCompact={isCompact} />
+                  <DecisionTable placement={placement} nodes={nodes} />
                 ) : (
                   <GeneralRule snapshot={snapshot} following={following} />
                 )}
@@ -144,6 +147,7 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
           </div>
         </div>
       )}
+      {hasStrip && <CutStrip />}
     </section>
   );
 }

@@ -9,6 +9,8 @@ import { taskReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { imageChange } from '../../../protocol/image-change.ts';
 import type { ServiceView, Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
+import { objectId } from '../../narration/event-subjects.ts';
+import { hasEnded } from '../canvas/task-states.ts';
 
 /** How a state is drawn: not on a node yet, being started by an agent, running, or with the desired state Shutdown. */
 export type Phase = 'planned' | 'working' | 'running' | 'stopping';
@@ -59,7 +61,6 @@ export interface SlotLanes {
 
 const planned: readonly TaskStateName[] = ['new', 'allocated', 'pending', 'assigned'];
 const working: readonly TaskStateName[] = ['accepted', 'preparing', 'ready', 'starting'];
-const ended: readonly TaskStateName[] = ['complete', 'shutdown', 'failed', 'rejected', 'orphaned', 'remove'];
 
 /** Collects the facts about one task while the events are replayed. */
 interface History {
@@ -167,7 +168,7 @@ function ofRow({ id, slot, machine, createdAt, state, since }: TaskView): Histor
 }
 
 function applyEvent(histories: Map<string, History>, event: TraceEvent): void {
-  const id = event.objects.find((object) => object.startsWith('task:'))?.slice('task:'.length);
+  const id = objectId(event.objects, 'task');
   if (!id) return;
   const { at } = event;
   const known = histories.get(id);
@@ -203,7 +204,7 @@ function applyEvent(histories: Map<string, History>, event: TraceEvent): void {
 const isDown = (state: TaskStateName): boolean => state === 'shutdown' || state === 'remove';
 
 function endOf({ changes, goneAt }: History): Bar['end'] {
-  const end = changes.find(({ state }) => ended.includes(state));
+  const end = changes.find(({ state }) => hasEnded(state));
   if (end) return end;
   return goneAt === null ? null : { state: 'remove', at: goneAt };
 }
@@ -223,7 +224,7 @@ function barOf(history: History, end: Bar['end'], isNew: boolean, before: readon
   const steps = [{ state: 'new' as const, at: createdAt }, ...history.changes];
   steps.forEach(({ state, at }, index) => {
     const to = steps[index + 1]?.at ?? end?.at ?? null;
-    if (!ended.includes(state) && (to === null || to > at)) add(state, at, to);
+    if (!hasEnded(state) && (to === null || to > at)) add(state, at, to);
   });
   const freeAt = (isLower: boolean): Micros =>
     Math.max(

@@ -17,7 +17,7 @@ interface Props {
 }
 
 export function StageList({
-  following: { isPending, replacedOn, choose },
+  following: { isPending, isOver, replacedOn, choose },
   placement,
   subject,
   isBrief,
@@ -26,13 +26,13 @@ export function StageList({
   const { stage, filtersApplied = funnel.length } = subject;
   const isFiltering = stage === 'filter' && filtersApplied < funnel.length;
   const words: Record<Stage, [title: string, text: string]> = {
-    pending: [t`Pending`, pendingText(placement, replacedOn)],
+    pending: [t`Pending`, pendingText(placement, replacedOn, isOver && !isPending)],
     filter: [
       t`Filter`,
       isPreassigned ? t`Only this task's own node is checked.` : isFiltering ? '' : filterText(placement),
     ],
     rank: [t`Rank`, rankText(placement)],
-    assign: [t`Assign`, assignText(placement, isPending)],
+    assign: [t`Assign`, assignText(placement, isPending, isOver)],
   };
   const isTold = (one: Stage): boolean => (isBrief ? one === stage : STAGES.indexOf(one) <= STAGES.indexOf(stage));
   return (

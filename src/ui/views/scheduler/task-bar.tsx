@@ -1,15 +1,17 @@
 /** One task in the task history, as a bar of the states that it went through, and the legend for those bars. */
 import { t } from '@lingui/core/macro';
 import { Check, type LucideIcon, Square, X } from 'lucide-react';
-import type { CSSProperties, JSX } from 'react';
+import type { ComponentProps, JSX } from 'react';
 import { shortImageName, taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { TaskStateName } from '../../../protocol/snapshot.ts';
-import type { Identity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { taskWithId } from '../../state/rows.ts';
+import { TASK_SURFACE } from '../canvas/hue-style.ts';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
+import type { TaskLook } from '../canvas/task-condition.ts';
+import { useTaskStyle } from '../parts/task-style.ts';
 import type { Bar, Lane, Phase, Stretch } from './slot-lanes.ts';
-import { textWidth } from './time-chart.tsx';
+import { Legend, textWidth } from './time-chart.tsx';
 import type { TimeWindow } from './time-window.ts';
 
 /** Returns the task's state as `docker service ps` spells it, with its node. */
@@ -18,23 +20,29 @@ export function barSummary({ end, stretches, machine }: Bar): string {
   return machine ? t`${state} on ${machine}` : state;
 }
 
-function phaseStyle(phase: Phase, isCurrentSpec: boolean, { fill, edge, ink }: Identity): CSSProperties {
-  const tint = (percent: number): string => `color-mix(in srgb, ${fill} ${percent}%, var(--card))`;
-  switch (phase) {
-    case 'planned':
-      return { border: `1px dashed ${edge}`, background: 'var(--card)' };
-    case 'working':
-      return { border: `1px solid ${edge}`, background: 'var(--card)' };
-    case 'running':
-      return isCurrentSpec
-        ? { border: `1px solid ${edge}`, background: fill, color: ink }
-        : { border: `1px solid ${edge}`, background: tint(30) };
-    case 'stopping':
-      return {
-        border: `1px solid ${edge}`,
-        background: `linear-gradient(to top right, ${tint(70)} 50%, var(--card) 50%)`,
-      };
-  }
+const LOOKS: Record<Phase, TaskLook> = {
+  planned: 'pending',
+  working: 'starting',
+  running: 'running',
+  stopping: 'stopping',
+};
+
+const PHASE_MARKS: Partial<Record<Phase, string>> = {
+  working: 'border-solid!',
+  stopping: 'bg-[linear-gradient(to_top_right,var(--stripe)_50%,transparent_50%)]',
+};
+
+/** Paints a phase as a task's square is painted. A bar may have no room for words, so a start and a stop each get a mark of their own. */
+function PhaseBox(props: { phase: Phase; hueIndex: number; outdated?: boolean } & ComponentProps<'div'>): JSX.Element {
+  const { phase, hueIndex, outdated, className, style, ...rest } = props;
+  const paint = useTaskStyle({ look: LOOKS[phase], hueIndex, outdated }, 'square');
+  return (
+    <div
+      {...rest}
+      className={`${TASK_SURFACE} rounded-xs! ${PHASE_MARKS[phase] ?? ''} ${className}`}
+      style={{ ...style, ...paint }}
+    />
+  );
 }
 
 function endIcon(state: TaskStateName): { Icon: LucideIcon; className: string } {
@@ -63,8 +71,8 @@ function mergePhases(stretches: readonly Stretch[]): Stretch[] {
   return merged;
 }
 
-export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; look: Identity }): JSX.Element {
-  const { bar, lane, window, look } = props;
+export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; hueIndex: number }): JSX.Element {
+  const { bar, lane, window, hueIndex } = props;
   const { x, now } = window;
   const emphasis = useEmphasis(`task:${bar.task}`);
   const left = x(bar.stretches[0]?.from ?? bar.end?.at ?? now);
@@ -88,18 +96,21 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; look:
             phase === 'running' ? names : state === 'pending' || state === 'starting' ? [taskStateText(state)] : [];
           const text = texts.find((one) => one && textWidth(one) + 16 < width);
           return (
-            <div
+            <PhaseBox
               key={`${state} ${from}`}
+              phase={phase}
+              hueIndex={hueIndex}
+              outdated={!bar.isNew}
               data-hint={
                 phase === 'planned' || phase === 'working'
                   ? [taskStateText(state), bar.why].filter(Boolean).join('. ')
                   : undefined
               }
               className="absolute inset-y-0 flex items-center text-small/3 whitespace-nowrap"
-              style={{ left: x(from) - left, width, ...phaseStyle(phase, bar.isNew, look) }}
+              style={{ left: x(from) - left, width }}
             >
               {text && <span className="pl-2">{text}</span>}
-            </div>
+            </PhaseBox>
           );
         })}
       {bar.end && <EndMark state={bar.end.state} className="absolute top-1/2 -right-1.5 z-[1] -translate-y-1/2" />}
@@ -107,37 +118,19 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; look:
   );
 }
 
-export function BarLegend({ look }: { look: Identity }): JSX.Element {
-  const phases: [label: string, phase: Phase, isCurrentSpec: boolean][] = [
-    [t`Waiting`, 'planned', true],
-    ['Starting', 'working', true],
-    ['Running', 'running', true],
-    [t`Old version`, 'running', false],
-    [t`To be stopped`, 'stopping', true],
-  ];
-  const ends: [label: string, state: TaskStateName][] = [
-    ['Failed', 'failed'],
-    ['Shutdown', 'shutdown'],
-    ['Complete', 'complete'],
-  ];
-  const item = 'flex items-center gap-1 whitespace-nowrap';
-  return (
-    <ul
-      aria-label={t`Legend`}
-      className="flex flex-none flex-wrap gap-x-2.5 px-4 py-1 in-data-compact:py-px text-small text-t2"
-    >
-      {phases.map(([label, phase, isCurrentSpec]) => (
-        <li key={label} className={item}>
-          <span className="size-3" style={phaseStyle(phase, isCurrentSpec, look)} />
-          {label}
-        </li>
-      ))}
-      {ends.map(([label, state]) => (
-        <li key={label} className={item}>
-          <EndMark state={state} />
-          {label}
-        </li>
-      ))}
-    </ul>
+export function BarLegend({ hueIndex }: { hueIndex: number }): JSX.Element {
+  const box = (phase: Phase, outdated = false): JSX.Element => (
+    <PhaseBox phase={phase} hueIndex={hueIndex} outdated={outdated} className="size-3" />
   );
+  const items = {
+    Waiting: box('planned'),
+    Starting: box('working'),
+    Running: box('running'),
+    'Old version': box('running', true),
+    'To be stopped': box('stopping'),
+    Failed: <EndMark state="failed" />,
+    Shutdown: <EndMark state="shutdown" />,
+    Complete: <EndMark state="complete" />,
+  };
+  return <Legend items={items} />;
 }

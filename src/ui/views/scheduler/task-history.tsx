@@ -3,7 +3,6 @@
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useMemo } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { serviceIdentity } from '../../look/identity.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { eventsShown, historyKey, useCluster } from '../../state/cluster-store.ts';
@@ -36,12 +35,10 @@ interface Props {
 }
 
 export function TaskHistory({ service, nodes, width, height, isCompact }: Props): JSX.Element {
-  const { name } = service;
+  const { name, hueIndex } = service;
   const shorten = useShortNames();
   const nameWidth = Math.max(76, textWidth(`${shorten(name)}.00`) + 28);
   const labelWidth = Math.min(width * (isCompact ? 0.45 : 0.4), nameWidth + (isCompact ? 36 : 0));
-  const theme = useCluster((state) => state.theme);
-  const look = serviceIdentity(service.hueIndex, theme);
   const tasks = useCluster((state) => state.snapshot?.tasks);
   // The tasks that a lesson's step discusses must not scroll away while it is read.
   const isKept = useDrawings(({ slot }) => slot !== undefined);
@@ -73,7 +70,7 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
             <LaneLabel lane={lane} text={shorten(lane.label)} width={labelWidth} isOneLine={rowHeight < TWO_LINE_ROW} />
             <div className="relative flex-1">
               {lane.bars.map((bar) => (
-                <TaskBar key={bar.task} bar={bar} lane={lane} window={window} look={look} />
+                <TaskBar key={bar.task} bar={bar} lane={lane} window={window} hueIndex={hueIndex} />
               ))}
             </div>
           </div>
@@ -91,7 +88,7 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
           {timeText(failed.since, 0)} {shorten(taskName(failed))}: {failed.err}
         </p>
       )}
-      <BarLegend look={look} />
+      <BarLegend hueIndex={hueIndex} />
     </>
   );
 }

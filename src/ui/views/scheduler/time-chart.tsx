@@ -1,4 +1,5 @@
 /** The frame of a chart over time: an axis that stays in sight, above rows that scroll. */
+import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { timeText } from '../../narration/time-text.ts';
 import { around, placeLabels, within } from '../canvas/labels/place-labels.ts';
@@ -21,7 +22,7 @@ export const textWidth = (text: string): number => text.length * 6.8;
 export function TimeChart({ name, window, labelWidth, marks, children }: Props): JSX.Element {
   const { from, now, x } = window;
   const width = x.range()[1] ?? 0;
-  const { step, decimals } = axisStep((x.domain()[1] ?? now) - from, width);
+  const step = axisStep((x.domain()[1] ?? now) - from, width);
   const ticks: number[] = [];
   for (let at = Math.ceil(from / step) * step; at <= now; at += step) ticks.push(at);
   return (
@@ -36,7 +37,7 @@ export function TimeChart({ name, window, labelWidth, marks, children }: Props):
           .filter((at) => x(at) + 8 <= width)
           .map((at) => (
             <span key={at} className="absolute top-0.5 -translate-x-1/2 text-t3" style={{ left: labelWidth + x(at) }}>
-              {timeText(at, decimals)}
+              {timeText(at, 0)}
             </span>
           ))}
         {markLabels(marks ?? [], window).map(({ event, text, left }) => (
@@ -60,6 +61,23 @@ export function TimeChart({ name, window, labelWidth, marks, children }: Props):
         {children}
       </div>
     </section>
+  );
+}
+
+export function Legend(props: { items: Record<string, ReactNode>; note?: string }): JSX.Element {
+  return (
+    <ul
+      aria-label={t`Legend`}
+      className="flex flex-none flex-wrap gap-x-2.5 px-4 py-1 in-data-compact:py-px text-small text-t2"
+    >
+      {Object.entries(props.items).map(([label, mark]) => (
+        <li key={label} className="flex items-center gap-1 whitespace-nowrap">
+          {mark}
+          {label}
+        </li>
+      ))}
+      {props.note && <li>{props.note}</li>}
+    </ul>
   );
 }
 

@@ -37,6 +37,8 @@ export interface Following {
   /** The user has chosen another decision than the playhead's. */
   isChosen: boolean;
   isPast: boolean;
+  /** The decision is shown as a whole, and the playhead has left it behind. */
+  isOver: boolean;
   /** The service that was last chosen. The task history stays on it. */
   serviceId: string | null;
   /** Takes a service, a task or a decision's event. Null follows the playhead again. */
@@ -106,6 +108,7 @@ export function useSubject(snapshot: Snapshot): Following {
     replacedOn: decision ? replacedHost(decision, events, snapshot) : null,
     isChosen,
     isPast: Boolean(isChosen && chosen && (chosen.at !== current?.at || isOutdated(chosen, snapshot, events))),
+    isOver: subject?.stage === 'assign' && decision !== turn?.decision,
     serviceId,
     choose,
   };

@@ -12,6 +12,8 @@ export interface Verdict {
   /** Both lists hold wordings, longest first. */
   titles: string[];
   reasons: string[];
+  /** The tooltip has this in place of a title. */
+  hint?: string;
 }
 
 export const countText = (count: number): string => plural(count, { one: '# task', other: '# tasks' });
@@ -87,7 +89,8 @@ function compared(rank: RankedNode, { ranked, chosen, decidedBy, service }: Plac
   const winner = ranked.find((one) => one.node === chosen);
   if (!winner) return outranked(t`Not its turn`);
   if (failures >= MAX_FAILURES && failures > winner.failures) return outranked(t`${failures} recent failures`);
-  if (serviceTasks > winner.serviceTasks) return outranked(t`More ${service} tasks`);
+  // This is the usual way to lose, and the count below tells it.
+  if (serviceTasks > winner.serviceTasks) return { standing: 'outranked', titles: [], hint: t`More ${service} tasks` };
   if (serviceTasks < winner.serviceTasks || allTasks < winner.allTasks) return outranked(t`Not its turn`);
   return { standing: 'contender', titles: [allTasks > winner.allTasks ? t`More in total` : t`Tied`, t`Not chosen`] };
 }

@@ -5,7 +5,7 @@ import type { JSX } from 'react';
 import { carryOut } from '../../../actions/effects.ts';
 import { restoreEffects } from '../../../actions/link-effects.ts';
 import { Button } from '../../../components/button.tsx';
-import { useCluster } from '../../../state/cluster-store.ts';
+import { useCluster, type ViewId } from '../../../state/cluster-store.ts';
 import { useTools } from '../../../state/tools.ts';
 import { cutsOf } from './cuts.ts';
 import { Tag } from './node-tags.tsx';
@@ -15,17 +15,20 @@ import { namesText } from './partitions.ts';
 /** Further entries are only counted. */
 export const MAX_ENTRIES = 4;
 
+const ON_COLUMNS: readonly ViewId[] = ['cluster', 'orchestration'];
+
 export function restoreLinks(): void {
   const { snapshot } = useCluster.getState();
   if (snapshot) carryOut(restoreEffects(snapshot));
 }
 
-/** The Overview's cards draw a partition themselves, as islands. */
+/** The views with columns draw a partition themselves, as islands. */
 export function useHasUndrawnCuts(): boolean {
   const isMap = useTools((state) => state.move !== null);
   return useCluster(
     ({ snapshot, view }) =>
-      (snapshot?.links?.length ?? 0) > 0 && (isMap || view !== 'cluster' || cutsOf(snapshot).partitions.length < 2),
+      (snapshot?.links?.length ?? 0) > 0 &&
+      (isMap || !ON_COLUMNS.includes(view) || cutsOf(snapshot).partitions.length < 2),
   );
 }
 

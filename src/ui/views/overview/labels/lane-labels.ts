@@ -1,11 +1,9 @@
-/** The labels of the lane that stand still: the titles of Raft and of the islands, crosses, and the names of new marks. */
-import { t } from '@lingui/core/macro';
-import { type Box, overlaps } from '../../../state/geometry.ts';
+import type { Box } from '../../../state/geometry.ts';
 import { lengthOf, type Measure, type Polyline, pointAlong } from '../../canvas/geometry.ts';
-import { around } from '../../canvas/labels/place-labels.ts';
-import { LINE, SMALL_TYPE, TARGET } from '../../parts/sizes.ts';
+import { restorePlaces, shoresOf, wallsOf } from '../../parts/columns/areas.ts';
+import { LINE, SMALL_TYPE } from '../../parts/sizes.ts';
 import { arcOf } from '../layout/arcs.ts';
-import { bandOf, breakOn, shoresOf, wallsOf } from '../layout/groups.ts';
+import { bandOf, breakOn } from '../layout/groups.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { Wish, Wording } from './label.ts';
 
@@ -67,17 +65,7 @@ function titles(layout: Layout, measure: Measure): Wish[] {
 }
 
 function restoreButton(layout: Layout, measure: Measure): Wish[] {
-  const end = wallsOf(layout)[0]?.at(-1);
-  if (!end) return [];
-  const text = t`Restore all links`;
-  const [w, h] = [measure(text, SMALL_TYPE, 500) + 18, TARGET];
-  const below = { x: end.x - w / 2, y: layout.footnote?.y ?? end.y };
-  const place = layout.isSideways ? { x: end.x - w - 8, y: end.y + 6 } : below;
-  function* clearOfCards(): Generator<Wording> {
-    for (const one of around({ ...place, text, w, h }, 200, 400))
-      if (layout.boxes.every((box) => !overlaps(box, one))) yield one;
-  }
-  return [{ kind: 'restore', of: '', places: clearOfCards() }];
+  return wallsOf(layout).length > 0 ? [{ kind: 'restore', of: '', places: restorePlaces(layout, measure) }] : [];
 }
 
 /** In a low lane, or on its side, the arcs have no room for words. */

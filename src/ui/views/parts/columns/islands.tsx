@@ -2,17 +2,22 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../../components/button.tsx';
+import type { Box } from '../../../state/geometry.ts';
 import { boxStyle, pathOf } from '../../canvas/geometry.ts';
 import { jagged } from '../../canvas/jagged.ts';
 import { restoreLinks } from '../../canvas/tools/cut-strip.tsx';
-import { labelsOf, type StandingLabels } from '../labels/label.ts';
-import { shoresOf, wallsOf } from '../layout/groups.ts';
-import type { Layout } from '../layout/layout.ts';
+import { type Columns, shoresOf, wallsOf } from './areas.ts';
 
-export function Islands({ layout, labels }: { layout: Layout; labels: StandingLabels }): JSX.Element | null {
+interface Props {
+  layout: Columns;
+  /** The titles that have found a place. `of` is the index of their side. */
+  titles: readonly (Box & { of: string; text: string })[];
+  restore: (Box & { text: string }) | undefined;
+}
+
+export function Islands({ layout, titles, restore }: Props): JSX.Element | null {
   const { islands } = layout.model;
   if (islands.length === 0) return null;
-  const [restore] = labelsOf(labels, 'restore');
   return (
     <section aria-label={t`Network faults`} className="pointer-events-none absolute inset-0">
       {shoresOf(layout).map(({ island, box }) => (
@@ -23,7 +28,7 @@ export function Islands({ layout, labels }: { layout: Layout; labels: StandingLa
           style={boxStyle(box)}
         />
       ))}
-      {labelsOf(labels, 'island').map((title) => {
+      {titles.map((title) => {
         const { hosts, hasQuorum } = islands[Number(title.of)]!;
         return (
           <p
@@ -53,7 +58,7 @@ export function Islands({ layout, labels }: { layout: Layout; labels: StandingLa
   );
 }
 
-export function Walls({ layout }: { layout: Layout }): JSX.Element {
+export function Walls({ layout }: { layout: Columns }): JSX.Element {
   return (
     <path
       data-hint={t`A network partition: no packet crosses this line.`}

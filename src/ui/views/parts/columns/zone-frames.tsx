@@ -6,16 +6,16 @@ import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { PowerButton } from '../../canvas/controls/power-button.tsx';
 import { boxStyle, type Measure } from '../../canvas/geometry.ts';
 import { toggleZonePower } from '../../canvas/zones.ts';
-import { SMALL_TYPE, TARGET } from '../../parts/sizes.ts';
-import { zoneFramesOf } from '../layout/groups.ts';
-import type { Layout } from '../layout/layout.ts';
+import { SMALL_TYPE, TARGET } from '../sizes.ts';
+import { type Columns, zoneFramesOf } from './areas.ts';
+import './columns.css';
 
 interface Props {
   measure: Measure;
   canKill: boolean;
 }
 
-export function ZoneFrames({ layout, ...props }: Props & { layout: Layout }): JSX.Element[] {
+export function ZoneFrames({ layout, ...props }: Props & { layout: Columns }): JSX.Element[] {
   return zoneFramesOf(layout).map((frame, index, all) => (
     <Frame
       key={`${frame.box.x} ${frame.box.y}`}
@@ -49,7 +49,7 @@ function Frame({ zone, box, bar, isContinued, measure, canKill }: FrameProps): J
       aria-label={description}
       data-drawing="zone"
       data-off={!isOn || undefined}
-      className="overview-zone"
+      className="zone-frame"
       style={boxStyle(box)}
     >
       <div style={boxStyle({ ...bar, x: 0, y: bar.y - box.y })}>

@@ -1,0 +1,96 @@
+/** The areas behind neighbouring cards: the sides of a partition with the walls between them, and the zones. */
+import { t } from '@lingui/core/macro';
+import { type Box, overlaps } from '../../../state/geometry.ts';
+import type { Measure, Polyline } from '../../canvas/geometry.ts';
+import { around } from '../../canvas/labels/place-labels.ts';
+import type { Zone } from '../../canvas/zones.ts';
+import { SMALL_TYPE, TARGET } from '../sizes.ts';
+import { ADDED, type Frame, turned } from './frame.ts';
+import type { ColumnNode, ColumnPlan } from './plan.ts';
+
+/** A frame, with the plan that it was made for. */
+export interface Columns extends Frame {
+  model: ColumnPlan;
+}
+
+interface Card {
+  node: ColumnNode;
+  box: Box;
+}
+
+const MARGIN = 4;
+/** On its side, a wall and the title of the next side stand this far above that side's first card. */
+const ABOVE_SIDE = { wall: 31, title: 23 } as const;
+
+/** Splits the cards into runs of neighbours with the same key. */
+function runsOf({ model, boxes }: Columns, keyOf: (card: Card) => unknown): Card[][] {
+  const runs: Card[][] = [];
+  for (const card of model.nodes.map((node, index) => ({ node, box: boxes[index]! })))
+    if (runs.length > 0 && keyOf(runs.at(-1)![0]!) === keyOf(card)) runs.at(-1)!.push(card);
+    else runs.push([card]);
+  return runs;
+}
+
+export function enclosing(run: readonly Card[], margin = MARGIN): Box {
+  const [first, last] = [run[0]!.box, run.at(-1)!.box];
+  const [x, y] = [first.x - margin, first.y - margin];
+  return { x, y, w: last.x + last.w + margin - x, h: last.y + last.h + margin - y };
+}
+
+/** Stretches a box over the arcs of its cards. */
+export function withLane(layout: Columns, box: Box): Box {
+  const { x, y, w, h } = turned(layout, box);
+  return turned(layout, { x, y: 1, w, h: y + h - 1 });
+}
+
+const zoneOf = ({ model }: Columns, { node }: Card): Zone | undefined =>
+  model.zones.find(({ hosts }) => hosts.includes(node.name));
+
+/** A zone that lies on both sides of a partition has a frame on each. `bar` holds its name and its button. */
+export function zoneFramesOf(layout: Columns): { zone: Zone; box: Box; bar: Box }[] {
+  return runsOf(layout, (card) => `${card.node.island} ${zoneOf(layout, card)?.name}`).flatMap((run) => {
+    const zone = zoneOf(layout, run[0]!);
+    if (!zone) return [];
+    const cards = enclosing(run, 3);
+    const y = layout.isSideways ? cards.y - ADDED.zone + 2 : layout.clientLine + 3;
+    const bar = { x: cards.x, y, w: cards.w, h: ADDED.zone - 2 };
+    const top = Math.min(y, cards.y);
+    return { zone, bar, box: { ...cards, y: top, h: Math.max(y + bar.h, cards.y + cards.h) - top } };
+  });
+}
+
+/** Returns the ground of each side of a partition, with the line for its title. Empty unless the cluster is split. */
+export function shoresOf(layout: Columns): { island: number; box: Box; title: Box }[] {
+  if (layout.model.islands.length === 0) return [];
+  return runsOf(layout, ({ node }) => node.island).map((run, index) => {
+    const { island } = run[0]!.node;
+    const ground = withLane(layout, enclosing(run));
+    if (!layout.isSideways) return { island, box: ground, title: { ...ground, h: ADDED.title } };
+    const y = run[0]!.box.y - (zoneOf(layout, run[0]!) ? ADDED.zone + 2 : 0) - ABOVE_SIDE.title;
+    if (index === 0) return { island, box: ground, title: layout.title };
+    const { x, w } = run[0]!.box;
+    return { island, box: { ...ground, y, h: ground.y + ground.h - y }, title: { x, y, w, h: ABOVE_SIDE.title } };
+  });
+}
+
+/** Returns the straight lines between the sides. The clients reach both, so a wall ends before their line. */
+export function wallsOf(layout: Columns): Polyline[] {
+  const shores = shoresOf(layout).map(({ box }) => turned(layout, box));
+  return shores.slice(1).map((shore, index) => {
+    const before = shores[index]!;
+    const x = layout.isSideways ? shore.x + ABOVE_SIDE.title - ABOVE_SIDE.wall : (before.x + before.w + shore.x) / 2;
+    return [shore.y + 1, shore.y + shore.h + 6].map((y) => turned(layout, { x, y }));
+  });
+}
+
+/** Yields the places for the button that ends a partition, beginning at the end of the first wall. */
+export function* restorePlaces(layout: Columns, measure: Measure): Generator<Box & { text: string }> {
+  const end = wallsOf(layout)[0]?.at(-1);
+  if (!end) return;
+  const text = t`Restore all links`;
+  const [w, h] = [measure(text, SMALL_TYPE, 500) + 18, TARGET];
+  const below = { x: end.x - w / 2, y: layout.footnote?.y ?? end.y };
+  const place = layout.isSideways ? { x: end.x - w - 8, y: end.y + 6 } : below;
+  for (const one of around({ ...place, text, w, h }, 200, 400))
+    if (layout.boxes.every((box) => !overlaps(box, one))) yield one;
+}

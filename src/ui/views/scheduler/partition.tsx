@@ -1,0 +1,38 @@
+/** Draws the sides of a partition in the Scheduler view. Their titles keep out of the lane, which the assignment's arrow crosses. */
+import type { JSX } from 'react';
+import type { Box } from '../../state/geometry.ts';
+import type { Measure } from '../canvas/geometry.ts';
+import { placeLabels } from '../canvas/labels/place-labels.ts';
+import { type Columns, restorePlaces, shoresOf, zoneFramesOf } from '../parts/columns/areas.ts';
+import { Islands } from '../parts/columns/islands.tsx';
+import { LINE, SMALL_TYPE } from '../parts/sizes.ts';
+
+/** A title stands in the middle of its line, or else at its end or its start. */
+const ALIGNMENTS = [0.5, 1, 0];
+
+interface Props {
+  layout: Columns;
+  /** The boxes that the picture's first line already holds. */
+  taken: readonly Box[];
+  measure: Measure;
+}
+
+export function Partition({ layout, taken, measure }: Props): JSX.Element {
+  const { isSideways, model, width, height } = layout;
+  const titles = shoresOf(layout).map(({ island, box, title }) => {
+    const line = isSideways ? { ...title, y: title.y + 3 } : { ...box, y: box.y + box.h + 1 };
+    const places = model.islands[island]!.titles.map((text) => ({ text, w: measure(text, SMALL_TYPE, 600) }))
+      .filter(({ w }) => w <= line.w)
+      .flatMap((words) =>
+        ALIGNMENTS.map((share) => ({ ...words, x: line.x + share * (line.w - words.w), y: line.y, h: LINE })),
+      );
+    return { of: String(island), priority: 1, places };
+  });
+  const [restore, ...placed] = placeLabels(
+    [{ priority: 2, places: restorePlaces(layout, measure) }, ...titles],
+    [...taken, ...zoneFramesOf(layout).map(({ bar }) => bar)],
+    { x: 0, y: 0, w: width, h: height },
+  );
+  const shown = placed.flatMap((place, index) => (place ? { ...place, of: titles[index]!.of } : []));
+  return <Islands layout={layout} titles={shown} restore={restore} />;
+}
