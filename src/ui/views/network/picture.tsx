@@ -8,11 +8,16 @@ import type { Box } from '../../state/geometry.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { boxStyle } from '../canvas/geometry.ts';
 import { useMeasure } from '../canvas/measure.ts';
+import CutStrip from '../canvas/tools/cut-strip.tsx';
+import { shoresOf } from '../parts/columns/areas.ts';
+import { Walls } from '../parts/columns/islands.tsx';
 import type { Shown } from '../parts/columns/node-tiles.ts';
+import { Partition } from '../parts/columns/partition.tsx';
 import { PendingTray } from '../parts/columns/pending-tray.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
 import { placeTray } from '../parts/columns/tray.ts';
 import type { StageSplit } from '../parts/columns/use-stage.ts';
+import { ZoneFrames } from '../parts/columns/zone-frames.tsx';
 import { LINE } from '../parts/sizes.ts';
 import FollowedRequest from '../parts/wiring/followed-request.tsx';
 import { NetworkLine, NetworkNames } from '../parts/wiring/networks.tsx';
@@ -51,6 +56,7 @@ export function Picture({ snapshot, shown, subject, stage, canSend }: Props): JS
   const cards = [...layout.cards.values()];
   const trayTop = isSideways ? title.y : (layout.boxes[0]?.y ?? 0) - TRAY.above;
   const tray = isSideways || trayTop >= TRAY.from ? placeTray(scene.pending, { ...title, y: trayTop }, measure) : null;
+  const sides = isSideways ? layout : { ...layout, laneTop: Math.min(TRAY.from + 2, trayTop + LINE) };
   const isFollowed = source === 'followed';
   const passes = (kind: 'port' | 'balancer', node: string): boolean =>
     steps.slice(0, drawn!.index + 1).some(({ way }) => way.some((one) => one.is === kind && one.machine === node));
@@ -65,6 +71,8 @@ export function Picture({ snapshot, shown, subject, stage, canSend }: Props): JS
       style={{ width, height, zoom: stage.zoom }}
       {...diagramHandlers}
     >
+      <Partition layout={sides} taken={tray ? [tray.box] : []} measure={measure} />
+      <ZoneFrames layout={sides} measure={measure} canKill={canKill} />
       {cards.map((card) => (
         <NetworkCard
           key={card.node.name}
@@ -78,6 +86,7 @@ export function Picture({ snapshot, shown, subject, stage, canSend }: Props): JS
         {scene.networks.map((network) => (
           <NetworkLine key={network.id} layout={layout} network={network} />
         ))}
+        <Walls layout={sides} />
       </svg>
       <NetworkNames layout={layout} />
       {cards.map(
@@ -102,6 +111,8 @@ export function Picture({ snapshot, shown, subject, stage, canSend }: Props): JS
         )),
       )}
       {tray && <PendingTray tray={tray} subject={[]} />}
+      {/* A filter or an excerpt can leave a single side, and so no wall to tell of the partition. */}
+      {shoresOf(layout).length === 1 && <CutStrip />}
       <FollowedRequest layout={layout} obstacles={writtenBoxes(layout)} atRest={drawn} />
       <p className="absolute text-center text-t2" style={boxStyle({ x: 0, y: height - LINE - 1, w: width, h: LINE })}>
         {hidden > 0 && plural(hidden, { one: '# more node is not shown.', other: '# more nodes are not shown.' })}{' '}

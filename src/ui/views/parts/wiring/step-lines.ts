@@ -7,6 +7,7 @@ import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { LOST_AT } from '../../canvas/marks/mark.ts';
 import { boxAround, usualRest } from '../../canvas/request/story-marks.ts';
+import { shoresOf } from '../columns/areas.ts';
 import { turned } from '../columns/frame.ts';
 import type { PlacedTile } from '../columns/tiles.ts';
 import { isTileOf } from '../tile.ts';
@@ -162,9 +163,8 @@ export function restShare(layout: WiredLayout, story: RequestStory, step: Reques
     return room === 'task' || room === 'app' || step.way.at(-1)!.is !== 'container' ? 1 : entering(1);
   }
   if (from && from.node.island !== to.node.island) {
-    const side = [...layout.cards.values()].filter(({ node }) => node.island === from.node.island);
-    const [first, last] = [side[0]!, side.at(-1)!].map(({ box }) => turned(layout, box)) as [Box, Box];
-    return leaving(turned(layout, { x: first.x - 4, y: 0, w: last.x + last.w + 8 - first.x, h: layout.clientLine }));
+    const { box } = shoresOf(layout).find(({ island }) => island === from.node.island)!;
+    return leaving(turned(layout, { ...turned(layout, box), h: layout.clientLine }));
   }
   if (from && !from.node.isReachable) return leaving(from.box);
   return entering(step.way.at(-1)!.is === 'port' ? 3 * INSET : INSET / 2);

@@ -2,6 +2,7 @@
 import type { CSSProperties } from 'react';
 import type { Box } from '../../../state/geometry.ts';
 import type { CardHead } from '../card-head.ts';
+import type { Columns } from '../columns/areas.ts';
 import type { Heading } from '../columns/crowded-tiles.ts';
 import type { Frame } from '../columns/frame.ts';
 import type { ColumnPlan } from '../columns/plan.ts';
@@ -23,8 +24,7 @@ export interface WiredCard {
   balancer?: { box: Box; network: string } | undefined;
 }
 
-export interface WiredLayout extends Frame {
-  model: ColumnPlan;
+export interface WiredLayout extends Columns {
   cards: ReadonlyMap<string, WiredCard>;
 }
 
