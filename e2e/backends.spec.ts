@@ -109,7 +109,7 @@ test('a VIP opens into a list that covers nothing at any size @long', async ({ s
 test('the Network view leaves a trace of each call, and lets a failure be read @long', async ({ swarm }) => {
   await openWithoutClients(swarm);
   await swarm.view('Network').click();
-  await expect(swarm.stage.getByRole('button', { name: 'node1 Leader' })).toBeVisible();
+  await expect(swarm.stage.getByRole('button', { name: 'node1, Leader' })).toBeVisible();
   const snapshot = await swarm.snapshot();
   const [first, ...others] = balancerOn(snapshot, 'node2').destinations.map(({ task }) =>
     snapshot.tasks.find(({ id }) => id === task),
@@ -120,10 +120,14 @@ test('the Network view leaves a trace of each call, and lets a failure be read @
   await expect(outcome).toContainText('failed');
   for (const [at, { id }] of [first, ...others.slice(0, 2)].entries())
     await expect(swarm.stage.locator(`[data-ref="task:${id}"]`)).toContainText(`#${at + 1}`);
-  await expectEnginesList(swarm, 'node2');
+  const rows = swarm.stage.getByRole('region', { name: 'Load balancer for web on node2' }).getByRole('listitem');
+  await expect(rows.first()).toHaveAccessibleName(`web.${first.slot}, 1 connection, 1 failed`);
+  await expect(rows.nth(3)).toHaveAccessibleName(
+    `web.${others[2].slot}, 0 connections, 0 failed, gets the next connection`,
+  );
   await swarm.advance(4);
   await expect(outcome).toContainText('answered');
-  await expect(list(swarm).getByRole('img', { name: 'Your request 1 failed' })).toBeVisible();
+  await expect(swarm.stage.getByRole('img', { name: 'Your request 1 failed' })).toBeVisible();
 });
 
 test('a talk on a small projector keeps the slots in sight @long', async ({ swarm }) => {

@@ -481,7 +481,7 @@ test('a low view names both ends of a request between services with long names @
     const name = await resizeStage(swarm.page, size);
     await expectCleanLayout(network.view, name, { mayScroll });
     if (size.width < 1366) continue;
-    for (const text of ['recommendation-engine.1', 'storefront-frontend.3', 'production-webshop-europe_services'])
+    for (const text of [/^recommendation-\s?engine\.1$/, /^storefront-\s?frontend\.\d$/, 'services'])
       await expect(network.view.getByText(text, { exact: true }).last()).toBeVisible();
   }
 });
@@ -529,11 +529,11 @@ for (const size of [{ width: 1366, height: 650 }, phoneSize])
     await swarm.open();
     const network = await Network.open(swarm);
     await page.setViewportSize(size);
-    await expect(page.getByTestId('overlay-gap')).toHaveCount(0);
+    await expect(network.view.locator('[data-broken]')).toHaveCount(0);
     for (const manager of ['node1', 'node2', 'node3'])
       await page.evaluate((to) => window.swarmscope.fault('link-cut', 'node4', to), manager);
     await swarm.advance(60);
-    await expect(network.view.getByRole('button', { name: 'node4 Cut off Marked Down' })).toBeVisible();
-    await expect(network.view.getByRole('button', { name: /^web\.\d old container$/ })).toHaveCount(1);
-    await expect(page.getByTestId('overlay-gap')).toHaveCount(1);
+    await expect(network.view.getByRole('group', { name: 'node4' })).toContainText(/Cut off|Marked Down/);
+    await expect(network.view.locator('[data-tile][data-look=stranded]')).toHaveCount(1);
+    await expect(network.view.locator('[data-broken]')).toHaveCount(1);
   });

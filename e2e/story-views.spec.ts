@@ -16,8 +16,7 @@ test('three views show a lost node and its tasks', async ({ swarm }) => {
   await expect(box.getByRole('button', { name: 'db.1, Stopped' })).toContainText('node3');
 
   await show(page, 'Network');
-  await expect(page.getByText('Tasks of result')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'db.1 not running' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'node3' }).getByRole('button', { name: 'db.1, Stopped' })).toBeVisible();
 
   await show(page, 'Raft');
   await expect(page.getByRole('button', { name: 'node3, Powered off' })).toBeVisible();

@@ -6,7 +6,7 @@ import type { BalancerView } from '../../../protocol/network-view.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
-import { fitting } from '../canvas/backends/backend-list.tsx';
+import { fitting, tallyText } from '../canvas/backends/backend-list.tsx';
 import { addressText, useBackends } from '../canvas/backends/backend-strip.tsx';
 import { type Backend, isListed } from '../canvas/backends/backends.ts';
 import { useServiceHue } from '../canvas/backends/service-hue.ts';
@@ -82,7 +82,8 @@ export function Balancer({ balancer, box, isPassed, measure }: Props): JSX.Eleme
 }
 
 function BackendChip({ row, label, hueIndex }: { row: Backend; label: string; hueIndex: number }): JSX.Element {
-  const { task, name, state, address, note, isNext } = row;
+  const { task, name, state, address, note, isNext, sent, failed = 0 } = row;
+  const tally = sent !== undefined && tallyText(sent, failed);
   const look = LOOKS[state as keyof typeof LOOKS];
   const next = isNext ? t`gets the next connection` : '';
   const { setHover } = useCluster.getState();
@@ -91,8 +92,8 @@ function BackendChip({ row, label, hueIndex }: { row: Backend; label: string; hu
       data-task={task}
       data-state={state}
       data-next={isNext || undefined}
-      aria-label={[name, note, next].filter(Boolean).join(', ')}
-      data-hint={[name, address, note, next].filter(Boolean).join(' · ')}
+      aria-label={[name, tally, note, next].filter(Boolean).join(', ')}
+      data-hint={[name, address, tally, note, next].filter(Boolean).join(' · ')}
       onPointerOver={(event) => {
         event.stopPropagation();
         setHover(`task:${task}`);

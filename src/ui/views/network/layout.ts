@@ -49,7 +49,7 @@ export function layoutNetwork(
   const priorityOf = (name: string): number => (passed.has(name) ? 0 : serving.has(name) ? 1 : 2);
   const kept = fits ? shown : withNodes(shown, priorityOf, excerptSize(space));
   const scene = sceneOf(snapshot, kept, subject, asked);
-  const frame = fits ?? frameOf(scene, { ...space, inset: space.width < 520 ? LINE : 0 });
+  const frame = fits ?? frameOf(scene, space);
   return frame && { ...filled(scene, frame, space.measure), hidden: machines.length - kept.machines.length };
 }
 

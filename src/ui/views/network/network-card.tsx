@@ -1,12 +1,16 @@
 /** A node's card in the Network view, with its address and the numbers of the user's requests, and its ports. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { CallMarks } from '../canvas/backends/backend-list.tsx';
+import { CallMarks, callMarksWidth } from '../canvas/backends/backend-list.tsx';
 import { type Call, latestCalls } from '../canvas/backends/calls.ts';
 import { boxStyle } from '../canvas/geometry.ts';
+import { useMeasure } from '../canvas/measure.ts';
 import { CardTile, Headings } from '../parts/columns/card-tile.tsx';
+import type { PlacedTile } from '../parts/columns/tiles.ts';
 import { useHighlight } from '../parts/highlight.ts';
 import { NodeCard } from '../parts/node-card.tsx';
+import { SMALL_TYPE } from '../parts/sizes.ts';
+import { lineWidth } from '../parts/tile-face.ts';
 import type { PlacedPort } from '../parts/wiring/port-boxes.ts';
 import { PortLabel } from '../parts/wiring/ports.tsx';
 import { wellStyle } from '../parts/wiring/wired-layout.ts';
@@ -15,8 +19,6 @@ import { useSendRequest } from './send-request.ts';
 
 /** A card of this width has room for its address beside its badge. */
 const ADDRESS_FROM = 170;
-/** A tile needs this width for the number of each request, besides its name and its button. */
-const CALL_WIDTH = { name: 105, each: 28 } as const;
 
 interface Props {
   card: Card;
@@ -30,6 +32,13 @@ interface Props {
 export function NetworkCard({ card, layout, calls, canKill, isFollowed, hasAddress }: Props): JSX.Element {
   const { node, box, head, tiles } = card;
   const subject = isFollowed ? [] : layout.model.parties;
+  const measure = useMeasure();
+  // A tile shows as many of its latest requests as fit beside its name.
+  const callsOn = ({ tile, box, face }: PlacedTile): Call[] => {
+    const own = calls.filter(({ task }) => tile.ref === `task:${task}`);
+    const spare = box.w - lineWidth(tile, measure) * (face.type / SMALL_TYPE);
+    return [3, 2, 1].map((most) => latestCalls(own, most)).find((some) => callMarksWidth(some) <= spare) ?? [];
+  };
   return (
     <NodeCard
       node={node}
@@ -44,24 +53,12 @@ export function NetworkCard({ card, layout, calls, canKill, isFollowed, hasAddre
       )}
       <Headings headings={card.headings} origin={box} />
       {tiles.map((placed) => (
-        <CardTile key={placed.tile.ref} placed={placed} origin={box} canKill={canKill} subject={subject} />
+        <CardTile key={placed.tile.ref} placed={placed} origin={box} canKill={canKill} subject={subject}>
+          <span className="ml-auto flex gap-0.5 empty:hidden">
+            <CallMarks calls={callsOn(placed)} />
+          </span>
+        </CardTile>
       ))}
-      {tiles.map(({ tile, box: { x, y, w, h } }) => {
-        const most = Math.min(3, Math.floor((w - CALL_WIDTH.name) / CALL_WIDTH.each));
-        const own = calls.filter(({ task }) => tile.ref === `task:${task}`);
-        return (
-          most > 0 &&
-          own.length > 0 && (
-            <span
-              key={tile.ref}
-              className="task-calls"
-              style={boxStyle({ x: x - box.x, y: y - box.y, w, h: Math.min(h, 42) })}
-            >
-              <CallMarks calls={latestCalls(own, most)} />
-            </span>
-          )
-        );
-      })}
     </NodeCard>
   );
 }

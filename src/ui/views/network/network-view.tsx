@@ -16,15 +16,13 @@ import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
 import { isLessonFigure } from '../../state/is-lesson-figure.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
-import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
 import { type StageSplit, useStage } from '../parts/columns/use-stage.ts';
 import { ExampleBar } from './example-bar.tsx';
+import { FirstLevel } from './first-level.tsx';
 import { Heading } from './heading.tsx';
 import { HopTable } from './hop-table.tsx';
 import { NetworksTable } from './networks-table.tsx';
 import { PacketPicture } from './packet-picture.tsx';
-import { Picture } from './picture.tsx';
-import { ClientCard, RequestCard } from './request-card.tsx';
 import { Controls, RequestControls } from './request-controls.tsx';
 import { useNetworkView } from './shown-request.ts';
 import type { Subject } from './subject.ts';
@@ -52,7 +50,6 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const canSend = useComparison((state) => state.active === null) && !isComparisonFrame() && !hidesSend;
   const [showsNetworks, setShowsNetworks] = useNetworksTable(subject);
   const heading = <Heading {...{ snapshot, subject, canSend }} namesPacket={depth !== 'route'} />;
-  const card = <RequestCard {...{ snapshot, subject }}>{heading}</RequestCard>;
   const controls = { snapshot, subject, canSend, stage, machines: shown.machines };
   const onPhone = useIsPhone() && !isLessonFigure && <RequestControls {...controls} />;
   const isCompact = isCompactView(stage) && stage.width >= NARROW;
@@ -72,20 +69,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         className={`flex min-h-0 flex-1 ${depth === 'route' ? '' : 'flex-col overflow-x-hidden overflow-y-auto'}`}
       >
         {depth === 'route' ? (
-          <>
-            {!stage.isStacked && <Sidebar {...{ stage, subject }}>{card}</Sidebar>}
-            <div className="relative min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
-              {stage.width > 0 && <Picture {...{ snapshot, shown, subject, stage, canSend }} />}
-              {stage.isStacked && (
-                <div className="grid gap-1.5 p-2 pt-0">
-                  {onPhone}
-                  <ExampleBar />
-                  {card}
-                </div>
-              )}
-              <ScrollCue />
-            </div>
-          </>
+          <FirstLevel {...{ snapshot, shown, subject, stage, canSend, heading }}>{onPhone}</FirstLevel>
         ) : (
           <Details {...{ snapshot, shown, subject, stage, isCompact, showsNetworks, setShowsNetworks }}>
             {heading}
@@ -94,30 +78,6 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         )}
       </div>
     </section>
-  );
-}
-
-function Sidebar({
-  stage,
-  subject,
-  children,
-}: {
-  stage: StageSplit;
-  subject: Subject;
-  children: ReactNode;
-}): JSX.Element {
-  return (
-    <div
-      className="flex flex-none flex-col justify-between gap-1.5 pt-9 pb-1"
-      style={{ width: stage.sidebar, paddingLeft: sidebarWidth(stage.width).margin }}
-    >
-      <div className="-m-1 grid min-h-0 gap-1.5 overflow-y-auto p-1 [scrollbar-width:none]">
-        <ExampleBar />
-        {children}
-        <ScrollCue />
-      </div>
-      <ClientCard subject={subject} />
-    </div>
   );
 }
 

@@ -1,22 +1,17 @@
 /** The first level: the Overview's columns with each node's load balancer, and the numbered path of one request. */
-import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCanFault } from '../../actions/quick-actions.ts';
-import { useDrawings } from '../../state/drawings.ts';
 import type { Box } from '../../state/geometry.ts';
 import { serviceWithId } from '../../state/rows.ts';
-import { boxStyle } from '../canvas/geometry.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import CutStrip from '../canvas/tools/cut-strip.tsx';
 import { shoresOf } from '../parts/columns/areas.ts';
 import { Walls } from '../parts/columns/islands.tsx';
-import type { Shown } from '../parts/columns/node-tiles.ts';
 import { Partition } from '../parts/columns/partition.tsx';
 import { PendingTray } from '../parts/columns/pending-tray.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
 import { placeTray } from '../parts/columns/tray.ts';
-import type { StageSplit } from '../parts/columns/use-stage.ts';
 import { ZoneFrames } from '../parts/columns/zone-frames.tsx';
 import { LINE } from '../parts/sizes.ts';
 import FollowedRequest from '../parts/wiring/followed-request.tsx';
@@ -26,7 +21,7 @@ import { portBox } from '../parts/wiring/port-boxes.ts';
 import { ClientLines } from '../parts/wiring/ports.tsx';
 import { Balancer } from './balancer.tsx';
 import { callsTo } from './direct-calls.ts';
-import { type Layout, layoutNetwork } from './layout.ts';
+import type { Layout } from './layout.ts';
 import { NetworkCard, NetworkPort } from './network-card.tsx';
 import type { Subject } from './subject.ts';
 
@@ -35,24 +30,19 @@ const TRAY = { above: 44, from: 30 } as const;
 
 interface Props {
   snapshot: Snapshot;
-  shown: Shown;
+  layout: Layout;
   subject: Subject;
-  stage: StageSplit;
+  zoom: number;
   canSend: boolean;
 }
 
-export function Picture({ snapshot, shown, subject, stage, canSend }: Props): JSX.Element | null {
+export function Picture({ snapshot, layout, subject, zoom, canSend }: Props): JSX.Element {
   const measure = useMeasure();
-  const asked = useDrawings();
   const canKill = useCanFault();
   const { drawn, source, serviceId } = subject;
   const steps = drawn?.story.steps ?? [];
-  const space = { ...stage.picture, measure, clients: stage.isStacked ? 'below' : 'left' } as const;
-  const layout = layoutNetwork(snapshot, shown, subject, asked, space);
-  if (!layout) return null;
-
   const passed = hostsPassed(steps);
-  const { width, height, title, isSideways, hidden, model: scene } = layout;
+  const { width, height, title, isSideways, model: scene } = layout;
   const cards = [...layout.cards.values()];
   const trayTop = isSideways ? title.y : (layout.boxes[0]?.y ?? 0) - TRAY.above;
   const tray = isSideways || trayTop >= TRAY.from ? placeTray(scene.pending, { ...title, y: trayTop }, measure) : null;
@@ -68,7 +58,7 @@ export function Picture({ snapshot, shown, subject, stage, canSend }: Props): JS
       data-sideways={isSideways || undefined}
       data-following={isFollowed || undefined}
       className="overview"
-      style={{ width, height, zoom: stage.zoom }}
+      style={{ width, height, zoom }}
       {...diagramHandlers}
     >
       <Partition layout={sides} taken={tray ? [tray.box] : []} measure={measure} />
@@ -114,10 +104,6 @@ export function Picture({ snapshot, shown, subject, stage, canSend }: Props): JS
       {/* A filter or an excerpt can leave a single side, and so no wall to tell of the partition. */}
       {shoresOf(layout).length === 1 && <CutStrip />}
       <FollowedRequest layout={layout} obstacles={writtenBoxes(layout)} atRest={drawn} />
-      <p className="absolute text-center text-t2" style={boxStyle({ x: 0, y: height - LINE - 1, w: width, h: LINE })}>
-        {hidden > 0 && plural(hidden, { one: '# more node is not shown.', other: '# more nodes are not shown.' })}{' '}
-        {layout.isReduced && service && t`Only the tasks of ${service} are shown.`}
-      </p>
     </div>
   );
 }

@@ -21,11 +21,17 @@ interface Props {
   subject: Subject;
 }
 
+interface CardProps extends Props {
+  /** How much it has room for. */
+  tells: 'outcome' | 'steps' | 'details';
+  children: ReactNode;
+}
+
 /** While a request is followed, the caption and the time bar tell its steps. */
-export function RequestCard({ snapshot, subject, children }: Props & { children: ReactNode }): JSX.Element {
+export function RequestCard({ snapshot, subject, tells, children }: CardProps): JSX.Element {
   const { drawn, route, source } = subject;
   const notes = route && endNotes(route);
-  const steps = source === 'followed' ? [] : (drawn?.story.steps.filter(hasNumber) ?? []);
+  const steps = source === 'followed' || tells === 'outcome' ? [] : (drawn?.story.steps.filter(hasNumber) ?? []);
   const noteOf = (step: RequestStep): string | undefined => {
     if (step.kind === 'send') return notes?.task;
     return step === steps[0] ? notes?.client : undefined;
@@ -40,6 +46,7 @@ export function RequestCard({ snapshot, subject, children }: Props & { children:
               key={step.startMs}
               followed={followedAt(drawn!.story, drawn!.story.steps.indexOf(step))}
               note={noteOf(step)}
+              hasDetails={tells === 'details'}
               snapshot={snapshot}
             />
           ))}
@@ -50,8 +57,13 @@ export function RequestCard({ snapshot, subject, children }: Props & { children:
   );
 }
 
-function Step(props: { followed: Followed; note: string | undefined; snapshot: Snapshot }): JSX.Element {
-  const { followed, note, snapshot } = props;
+function Step(props: {
+  followed: Followed;
+  note: string | undefined;
+  hasDetails: boolean;
+  snapshot: Snapshot;
+}): JSX.Element {
+  const { followed, note, hasDetails, snapshot } = props;
   const { step, index } = followed;
   const { content, tunnel } = packetLabel(followed, snapshot);
   const details = [step.kind === 'lookup' || step.kind === 'drop' ? content.replace('✕ ', '') : tunnel, note];
@@ -62,7 +74,7 @@ function Step(props: { followed: Followed; note: string | undefined; snapshot: S
       </span>
       <span className="grid pt-0.5 text-t2">
         <b className="text-t1">{chapterLabels(step, snapshot)[0]}</b>
-        {details.map((text) => text && <span key={text}>{text}</span>)}
+        {details.map((text) => hasDetails && text && <span key={text}>{text}</span>)}
       </span>
     </li>
   );
@@ -91,7 +103,7 @@ export function ClientCard({ subject: { route, drawn } }: Pick<Props, 'subject'>
   const flow = drawn?.story.exchanges[0]?.flow ?? route?.flow;
   return (
     <div
-      className={`flex h-[74px] flex-none flex-col justify-center gap-0.5 ${CARD} ${isSender ? 'outline-2 -outline-offset-2 outline-t1' : ''}`}
+      className={`flex h-[68px] flex-none flex-col justify-center ${CARD} ${isSender ? 'outline-2 -outline-offset-2 outline-t1' : ''}`}
     >
       <b className="flex items-center gap-1.5 text-body">
         <Laptop size={18} aria-hidden="true" />

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
-import type { ComponentProps, JSX } from 'react';
+import type { ComponentProps, JSX, ReactNode } from 'react';
 import { killContainer, killTask } from '../../actions/quick-actions.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
 import type { Box } from '../../state/geometry.ts';
@@ -24,9 +24,11 @@ interface Props extends Omit<ComponentProps<'div'>, 'ref'> {
   queue?: Box | undefined;
   highlight?: Highlight;
   canKill: boolean;
+  /** They stand after its words. */
+  children?: ReactNode;
 }
 
-export function TaskTile({ tile, face, queue, highlight, canKill, style, ...rest }: Props): JSX.Element {
+export function TaskTile({ tile, face, queue, highlight, canKill, style, children, ...rest }: Props): JSX.Element {
   const { name, look, details, probes } = tile;
   const { size, lines, state } = face;
   const description = `${name}, ${tile.states[0]}`;
@@ -58,6 +60,7 @@ export function TaskTile({ tile, face, queue, highlight, canKill, style, ...rest
               </span>
             </span>
           )}
+          {children}
         </button>
       </Tooltip>
       {canKill && tile.canBeKilled && (

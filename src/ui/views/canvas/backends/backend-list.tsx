@@ -104,14 +104,14 @@ function Note({ state, note, gossip }: Backend): JSX.Element {
   );
 }
 
+export const tallyText = (sent: number, failed: number): string =>
+  plural(sent, { one: `# connection, ${failed} failed`, other: `# connections, ${failed} failed` });
+
 function Tally({ sent, failed = 0, asDots }: Backend & { asDots: boolean }): JSX.Element | null {
   if (sent === undefined) return null;
   const others = sent - failed;
   return (
-    <span
-      role="img"
-      aria-label={plural(sent, { one: `# connection, ${failed} failed`, other: `# connections, ${failed} failed` })}
-    >
+    <span role="img" aria-label={tallyText(sent, failed)}>
       {(others > 0 || sent === 0) && (
         <i className="backend-dots" style={{ width: 9 * (asDots ? Math.max(1, others) : 1) }} />
       )}

@@ -3,7 +3,6 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useMemo } from 'react';
 import { keep } from '../../../../lib/keep-rows.ts';
-import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { BalancerView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
@@ -30,13 +29,11 @@ interface Props {
   width: number;
   /** The x at which the line from the node arrives. */
   stem: number;
-  /** Outlines the task of the request that is shown, or none, in place of the load balancer's latest choice. */
-  chosen?: ObjectRef | null | undefined;
   /** Buttons beside the title. */
   children?: ReactNode;
 }
 
-export function BackendStrip({ id, width, stem, chosen, children }: Props): JSX.Element {
+export function BackendStrip({ id, width, stem, children }: Props): JSX.Element {
   const { rows, address } = useBackends(id);
   const shorten = useShortNames();
   const [title, titleSize] = useElementSize<HTMLDivElement>();
@@ -48,7 +45,6 @@ export function BackendStrip({ id, width, stem, chosen, children }: Props): JSX.
   const room = width - FRAME - (isNarrow ? 0 : titleSize.width);
   const named = rows.map((row) => ({
     ...row,
-    ...(chosen !== undefined && { isLast: chosen === `task:${row.task}` }),
     name: nameLines(shorten(row.name), isNarrow ? 12 : 26, false)[0]!,
   }));
   const shown = fitting(named, room, widthOf);

@@ -1,6 +1,6 @@
 /** Draws what `fillRoom` has placed: a task, a count of tasks, or the heading of a run of squares. */
 import { plural } from '@lingui/core/macro';
-import type { CSSProperties, JSX } from 'react';
+import type { CSSProperties, JSX, PropsWithChildren } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import type { Point } from '../../../state/geometry.ts';
@@ -38,13 +38,23 @@ export function Headings({ headings, origin }: { headings: readonly Heading[]; o
 }
 
 /** `origin` is the corner of the element that contains the tile. */
-export function CardTile({ placed, origin, canKill, subject }: Props & { placed: PlacedTile }): JSX.Element {
+export function CardTile({
+  placed,
+  origin,
+  canKill,
+  subject,
+  children,
+}: PropsWithChildren<Props & { placed: PlacedTile }>): JSX.Element {
   const { tile, box, face, queue, counted } = placed;
   const style = boxStyle({ ...box, x: box.x - origin.x, y: box.y - origin.y });
   const isSubject = (counted ?? [tile]).some(({ ref }) => subject.includes(ref));
   const highlight = useTileHighlight(tile) ?? (isSubject ? 'subject' : undefined);
   if (counted) return <CountedTile {...placed} counted={counted} isSubject={isSubject} style={style} />;
-  return <TaskTile tile={tile} face={face} queue={queue} highlight={highlight} canKill={canKill} style={style} />;
+  return (
+    <TaskTile tile={tile} face={face} queue={queue} highlight={highlight} canKill={canKill} style={style}>
+      {children}
+    </TaskTile>
+  );
 }
 
 type CountedProps = PlacedTile & { counted: Tile[]; isSubject: boolean; style: CSSProperties };
