@@ -240,7 +240,7 @@ test('a dependency graph runs from left to right, and a request can be followed 
   await swarm.advance(10);
   await resizeView(swarm, 911, 265);
   await expect(button(swarm, /webapp has connected to demo_products/)).toBeVisible();
-  await expect(view(swarm).locator('[data-network]')).toHaveCount(0);
+  expect(await areasAround(swarm, 'demo_products')).toEqual(['demo_default']);
   const path = ['api-gateway', 'webapp', 'products', 'products_db'];
   const lefts = await Promise.all(
     path.map(async (name) => (await button(swarm, new RegExp(`^demo_${name},`)).boundingBox())!.x),
@@ -301,6 +301,20 @@ test('the graph shows a partition and a task that runs twice, and outlives the l
   await swarm.advance(2);
   await expect(services(swarm)).toHaveCount(5);
   expect(await areasAround(swarm, 'worker')).toEqual(['backend', 'frontend']);
+});
+
+test('on a phone, the list of network faults covers no service', async ({ swarm }) => {
+  await swarm.page.setViewportSize(phoneSize);
+  await swarm.open('./?start=voting-app&view=application');
+  await swarm.page.evaluate(() => window.swarmscope.fault('partition', 'node4', ['node4']));
+  await swarm.advance(2);
+  const strip = swarm.page.getByRole('region', { name: 'Network faults' });
+  const gap = async (): Promise<number> => {
+    const { y, height } = (await box(swarm, 'result').boundingBox())!;
+    return (await strip.boundingBox())!.y - y - height;
+  };
+  await expect.poll(gap).toBeGreaterThan(0);
+  await expect(box(swarm, 'vote')).toBeInViewport({ ratio: 1 });
 });
 
 test('a service that is selected elsewhere comes into sight @long', async ({ swarm }) => {

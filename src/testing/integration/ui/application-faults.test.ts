@@ -50,7 +50,9 @@ test('a task that runs twice has a tile on each side', async () => {
 test('a crowded box counts the tasks that it has no room for, and keeps those in trouble', async () => {
   const moves = 'node1: docker service scale -d web=30; 20; !power-off node5; 2';
   const { tiles } = named(diagramOf(await play('first-swarm', moves), ''), 'web');
-  const { placed, more } = placeTiles(tiles, 140, 26, measure);
-  expect(placed.map(({ tile }) => tile.look)).toEqual(['failed', 'failed', 'failed']);
-  expect(more).toBe(27);
+  const { tiles: placed } = placeTiles(tiles, { x: 0, y: 0, w: 140, h: 26 }, measure);
+  expect(placed.map(({ tile, counted }) => [tile.look, counted?.length])).toEqual([
+    ['failed', 6],
+    ['running', 24],
+  ]);
 });

@@ -8,7 +8,8 @@ import { isFollowing, useFollowed } from '../../state/followed.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { ApplicationDiagram } from './application-diagram.tsx';
 import { AskedBackends } from './asked-backends.tsx';
-import { diagramOf, isLarge, linksOf } from './diagram.ts';
+import { diagramOf, isInferred, isLarge, linksOf } from './diagram.ts';
+import { LineLegend } from './line-legend.tsx';
 import type { Emphasis } from './link-arrows.tsx';
 import { NoServices } from './no-services.tsx';
 import { useTestMarks } from './test-marks.ts';
@@ -49,7 +50,10 @@ export default function ApplicationView(): JSX.Element | null {
         <NoServices isFiltered={diagram.isFiltered} />
       ) : (
         <>
-          <ViewControls diagram={diagram}>{canZoom && <ZoomButtons zoom={zoom} onZoom={setZoom} />}</ViewControls>
+          <div className="flex flex-none flex-wrap justify-end">
+            {linksOf(diagram).some(isInferred) && <LineLegend />}
+            <ViewControls diagram={diagram}>{canZoom && <ZoomButtons zoom={zoom} onZoom={setZoom} />}</ViewControls>
+          </div>
           <ApplicationDiagram diagram={diagram} emphasis={emphasis} collapsing={collapsing} zoom={canZoom ? zoom : 1} />
           <AskedBackends />
         </>

@@ -3,17 +3,18 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { AnchoredPopover } from '../../components/popover.tsx';
 import { Tooltip } from '../../components/tooltip.tsx';
+import type { Box } from '../../state/geometry.ts';
+import { boxStyle } from '../canvas/geometry.ts';
 import { monoWidth } from './box-sizes.ts';
 import { type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
 import { portsText } from './graph.ts';
 import { InferredSwitch } from './inferred-switch.tsx';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
-import type { PlacedArrow, Rect } from './layout/types.ts';
+import type { PlacedArrow } from './layout/types.ts';
 import { middleOf } from './line-geometry.ts';
 import type { Emphasis } from './link-arrows.tsx';
 import { isProblem } from './link-status.ts';
-import { rectStyle } from './rect-style.ts';
 
 interface Props {
   arrow: PlacedArrow;
@@ -30,7 +31,7 @@ export function ArrowLabel({ arrow, link, step, emphasis }: Props): JSX.Element 
   const [hop, number, ports] = [emphasis.trail[step], step + 1, portsText(link)];
   const isActive = link === emphasis.active;
   const { x, y } = middleOf(arrow.points);
-  const onLine = (width: number): Rect => ({ x: x - width / 2, y: y - LABEL_HEIGHT / 2, width, height: LABEL_HEIGHT });
+  const onLine = (w: number): Box => ({ x: x - w / 2, y: y - LABEL_HEIGHT / 2, w, h: LABEL_HEIGHT });
   const rect = hop ? onLine(LABEL_HEIGHT) : (arrow.label ?? onLine(monoWidth(ports) + 8));
   // A label without a place of its own appears over its line while it is chosen or has the focus.
   const isHidden = !hop && !arrow.label && !isActive;
@@ -47,8 +48,8 @@ export function ArrowLabel({ arrow, link, step, emphasis }: Props): JSX.Element 
           aria-haspopup="dialog"
           aria-expanded={isActive}
           onClick={() => emphasis.onPick(link)}
-          className={`group absolute z-1 flex ${isHidden ? 'pointer-events-none not-focus-visible:opacity-0' : ''} ${rect.y + rect.height <= y + 1 ? 'items-start' : 'items-center'}`}
-          style={rectStyle(rect)}
+          className={`group absolute z-1 flex items-center ${isHidden ? 'pointer-events-none not-focus-visible:opacity-0' : ''}`}
+          style={boxStyle(rect)}
         >
           <span
             className={`w-full rounded-full text-center font-mono ${hop ? 'leading-6' : 'leading-[18px]'} ${status === 'off' ? 'line-through' : ''} ${isBad ? 'bg-danger font-bold text-on-inverse' : usual}`}

@@ -1,5 +1,5 @@
 /** The line of an arrow, with its head. */
-import type { JSX } from 'react';
+import type { JSX, ReactNode } from 'react';
 import { lengthOf, type Polyline, pathOf, pointAlong, roundedPathOf, withArrowhead } from '../canvas/geometry.ts';
 import { isInferred, type Link } from './diagram.ts';
 import { INFERRED_DASH } from './line-legend.tsx';
@@ -12,6 +12,13 @@ export interface Stroke {
 
 /** The line ends inside its head, so that a wide line leaves the tip sharp. */
 const INSIDE_HEAD = 6;
+
+/** It lies over the whole group. */
+export const ArrowLayer = ({ children }: { children: ReactNode }): JSX.Element => (
+  <svg aria-hidden="true" className="pointer-events-none absolute size-full overflow-visible">
+    {children}
+  </svg>
+);
 
 export function ArrowLine(props: { link: Link; points: Polyline; stroke: Stroke; hasHead: boolean }): JSX.Element {
   const { link, points, stroke, hasHead } = props;

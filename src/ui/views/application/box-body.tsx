@@ -1,68 +1,47 @@
-/** The part of a box below its name: its tasks and, if a line is left, a note on them or else their image. */
-import type { JSX } from 'react';
+/** The part of a box below or beside its name: its tasks and, if a line is left, a note on them or else their image. */
+import { Fragment, type JSX } from 'react';
 import { useHeadline } from '../../state/caption-subject.ts';
+import type { Box } from '../../state/geometry.ts';
 import { fitting, rulerOf } from '../canvas/fit-words.ts';
 import { boxStyle, type Measure } from '../canvas/geometry.ts';
-import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import { Tag } from '../canvas/tools/node-tags.tsx';
+import { CardTile, Headings } from '../parts/columns/card-tile.tsx';
+import { diagramHandlers } from '../parts/columns/pointer.ts';
 import { TaskQueue } from '../parts/load-marks.tsx';
 import { LINE, SMALL_TYPE } from '../parts/sizes.ts';
-import { TaskTile } from '../parts/task-tile.tsx';
 import { shortImage } from '../parts/tile.ts';
-import { BOX } from './box-sizes.ts';
-import { type PlacedTile, placeTiles } from './box-tiles.ts';
+import { placeTiles } from './box-tiles.ts';
 import type { WorkloadInfo } from './workloads.ts';
 
-interface Props {
-  workload: WorkloadInfo;
-  /** The size of the whole box. */
-  width: number;
-  height: number;
-  measure: Measure;
-}
-
-export function BoxBody({ workload: { tiles, replicas, image }, measure, ...box }: Props): JSX.Element {
-  const [width, height] = [box.width - 2 * BOX.padding, box.height - BOX.head - BOX.padding];
-  if (height < LINE) return <TaskQueue tiles={tiles} />;
-  const { placed, more: count } = placeTiles(tiles, width, height, measure);
-  const last = placed.at(-1)?.box;
-  const hasLine = height - (last ? last.y + last.h : 0) >= LINE;
+export function BoxBody(props: { workload: WorkloadInfo; room: Box; measure: Measure }): JSX.Element {
+  const { workload, room, measure } = props;
+  const { tiles, replicas, image } = workload;
+  const words = useHeadline((headline) => headline.words);
+  const subject = tiles.filter(({ name, label }) => /\.\d+$/.test(name) && words.includes(label)).map(({ ref }) => ref);
+  const { tiles: placed, headings } = placeTiles(tiles, room, measure, subject);
+  const hasLine = placed.every(({ box, queue }) => box.y + box.h + (queue?.h ?? 0) + LINE <= room.y + room.h);
   const wordings = replicas?.note ? [replicas.note] : [image, shortImage(image)];
-  const line = hasLine && fitting(wordings, width - 2, rulerOf(measure, SMALL_TYPE, 400));
   return (
-    <div
-      className="pointer-events-none absolute *:data-tile:pointer-events-auto"
-      style={{ left: BOX.padding, top: BOX.head, width, height }}
-    >
-      {placed.map((one) => (
-        <Task key={one.tile.ref} {...one} />
-      ))}
-      {placed[0]?.face.size === 'square' && <TaskQueue tiles={tiles} />}
-      <span className="absolute bottom-0 whitespace-nowrap text-t2" style={count > 0 ? { right: 2 } : { left: 2 }}>
-        {count > 0 ? <b>+{count}</b> : line}
+    <div {...diagramHandlers} className="workload-body" style={boxStyle(room)}>
+      {/* A single heading would repeat the box's name. */}
+      {headings.length > 1 && <Headings headings={headings} origin={room} />}
+      {placed.map((one) => {
+        const side = one.face.size !== 'square' && !one.counted && tiles.find(({ ref }) => ref === one.tile.ref)?.side;
+        return (
+          <Fragment key={one.tile.ref}>
+            <CardTile placed={one} origin={room} canKill={false} subject={subject} />
+            {side && (
+              <span data-side={side} style={boxStyle({ ...one.box, x: one.box.x - room.x, y: one.box.y - room.y })}>
+                <Tag text={side} />
+              </span>
+            )}
+          </Fragment>
+        );
+      })}
+      {placed.some(({ face, counted }) => counted || face.size === 'square') && <TaskQueue tiles={tiles} />}
+      <span className="absolute bottom-0 left-0.5 whitespace-nowrap text-t2">
+        {hasLine && fitting(wordings, room.w - 2, rulerOf(measure, SMALL_TYPE, 400))}
       </span>
     </div>
-  );
-}
-
-function Task({ tile, face, box }: PlacedTile): JSX.Element {
-  const isSubject = useHeadline(({ words }) => /\.\d+$/.test(tile.name) && words.includes(tile.label));
-  const highlight = useEmphasis(tile.ref) ?? (isSubject ? 'subject' : undefined);
-  return (
-    <>
-      <TaskTile
-        tile={tile}
-        face={face}
-        highlight={highlight}
-        {...objectProps(tile.ref)}
-        canKill={false}
-        style={boxStyle(box)}
-      />
-      {tile.side && face.size !== 'square' && (
-        <span data-side={tile.side} style={boxStyle(box)}>
-          <Tag text={tile.side} />
-        </span>
-      )}
-    </>
   );
 }

@@ -3,10 +3,10 @@ import { t } from '@lingui/core/macro';
 import type { Measure } from '../canvas/geometry.ts';
 import { withoutStack } from '../canvas/short-names.ts';
 import { SMALL_TYPE } from '../parts/sizes.ts';
-import { monoWidth, plainWidths, workloadWidths } from './box-sizes.ts';
-import { type Box, type Diagram, type Group, isInferred, type Link, needsMarks } from './diagram.ts';
+import { BOX, headWidth, monoWidth, SIDES } from './box-sizes.ts';
+import { type Box, type Diagram, type Group, type Link, needsMarks } from './diagram.ts';
+import { MARK_PITCH } from './layout/metrics.ts';
 import type { GraphBox, GraphGroup } from './layout/types.ts';
-import { lineLegendWidth } from './line-legend.tsx';
 import { textsOf } from './plain-box.tsx';
 import { toggleWidth } from './stack-toggle.tsx';
 
@@ -30,14 +30,7 @@ export function graphOf(diagram: Diagram, collapsed: ReadonlySet<string> | null,
       to: link.toBox,
       labelWidth: Math.max(32, monoWidth(portsText(link)) + LABEL_PADDING),
     }));
-    return {
-      id: group.id,
-      titleWidth,
-      boxes,
-      arrows,
-      networkWidths: Object.fromEntries(names),
-      ...([...group.links.values()].some(isInferred) && { lineLegendWidth: lineLegendWidth(measure) }),
-    };
+    return { id: group.id, titleWidth, boxes, arrows, networkWidths: Object.fromEntries(names) };
   });
 }
 
@@ -55,32 +48,19 @@ export function portsText({ ports }: Link): string {
 function graphBox(box: Box, group: Group, hasMarks: boolean, measure: Measure): GraphBox {
   const { id } = box;
   if (box.kind === 'workload') {
-    const { networks, mounts } = box.workload;
+    const { networks, mounts, replicas } = box.workload;
     return {
       id,
       role: 'member',
       networks,
+      width: headWidth(box.workload, SMALL_TYPE, measure),
+      marksWidth: hasMarks ? networks.length * MARK_PITCH + BOX.gap : 0,
       hasVolume: mounts.length > 0,
-      isNarrow: false,
-      ...workloadWidths(box.workload, hasMarks, measure),
+      hasSeveralTasks: (replicas?.desired ?? 0) > 1,
     };
   }
-  const isNarrow = box.kind === 'clients';
-  const plain = {
-    id,
-    networks: [],
-    hasVolume: false,
-    isNarrow,
-    ...plainWidths(textsOf(box, group)[0], isNarrow, measure),
-  };
-  switch (box.kind) {
-    case 'vacancy':
-      return { ...plain, role: 'outsider', networks: [box.network], markedWidths: null };
-    case 'reference':
-      return { ...plain, role: box.isCaller ? 'caller' : 'outsider' };
-    case 'clients':
-      return { ...plain, role: 'caller' };
-    case 'address':
-      return { ...plain, role: 'outsider' };
-  }
+  const width = Math.ceil(measure(textsOf(box, group)[0], SMALL_TYPE, 700)) + SIDES;
+  if (box.kind === 'vacancy') return { id, role: 'vacancy', networks: [box.network], width };
+  const isCaller = box.kind === 'clients' || (box.kind === 'reference' && box.isCaller);
+  return { id, role: isCaller ? 'caller' : 'outsider', networks: [], width };
 }

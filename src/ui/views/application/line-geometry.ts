@@ -1,14 +1,23 @@
-/** Finds the place for a mark on an arrow. */
+/** Finds places and stretches on an arrow. */
+
+import type { Point } from '../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../canvas/geometry.ts';
-import type { Point } from './layout/types.ts';
 
-/** A badge on a shorter segment could cover the arrowhead or a box. */
-const BADGE_ROOM = 28;
+export const middleOf = (line: Polyline): Point => pointAlong(line, lengthOf(line) / 2 - 3);
 
-/** The middle of the longest segment, or the point halfway along a tight curve. */
-export function middleOf(points: Polyline): Point {
-  const segments = points.slice(1).map((point, index) => [points[index]!, point]);
-  const longest = segments.sort((a, b) => lengthOf(b) - lengthOf(a))[0]!;
-  const line = lengthOf(longest) >= BADGE_ROOM ? longest : points;
-  return pointAlong(line, lengthOf(line) / 2 - 3);
+/** `start` and `end` are shares of the line's length. */
+export function partOf(line: Polyline, start: number, end: number): Point[] {
+  const length = lengthOf(line);
+  const at = (share: number): Point => {
+    const { x, y } = pointAlong(line, length * share);
+    return { x, y };
+  };
+  const corners = line.filter((_, index) => {
+    const share = lengthOf(line.slice(0, index + 1)) / length;
+    return start < share && share < end;
+  });
+  return start === end ? [at(start)] : [at(start), ...corners, at(end)];
 }
+
+/** A dot that stays on this stretch covers neither the arrow's head nor a box. */
+export const withoutEnds = (line: Polyline): Point[] => partOf(line, 5 / lengthOf(line), 1 - 15 / lengthOf(line));

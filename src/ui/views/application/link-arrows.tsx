@@ -1,21 +1,20 @@
 /** The arrows of one group: their lines, their port labels, and the numbers of the latest request. */
 import { t } from '@lingui/core/macro';
-import { MonitorSmartphone } from 'lucide-react';
 import { Fragment, type JSX } from 'react';
 import type { RequestHop } from '../../../protocol/connection-view.ts';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Followed } from '../../state/followed.ts';
+import type { Point } from '../../state/geometry.ts';
 import { pathOf } from '../canvas/geometry.ts';
 import { jagged } from '../canvas/jagged.ts';
 import { ArrowLabel } from './arrow-label.tsx';
-import { ArrowLine, type Stroke } from './arrow-line.tsx';
+import { ArrowLayer, ArrowLine, type Stroke } from './arrow-line.tsx';
 import { carries, type Group, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
-import type { PlacedArrow, PlacedGroup, Point } from './layout/types.ts';
+import type { PlacedArrow, PlacedGroup } from './layout/types.ts';
 import { middleOf } from './line-geometry.ts';
 import { byStatus, isProblem, type LinkStatus } from './link-status.ts';
-import { rectStyle } from './rect-style.ts';
 import type { TestMark } from './test-marks.ts';
 import type { WorkloadInfo } from './workloads.ts';
 
@@ -60,12 +59,7 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
   });
   return (
     <>
-      <svg
-        aria-hidden="true"
-        width={placed.width}
-        height={placed.height}
-        className="pointer-events-none absolute overflow-visible"
-      >
+      <ArrowLayer>
         {arrows
           .toSorted((a, b) => a.step - b.step || byStatus(b, a))
           .map(({ arrow, link, step, status }) => {
@@ -101,33 +95,13 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
               </g>
             );
           })}
-      </svg>
+      </ArrowLayer>
       {arrows.map(({ arrow, link, step }) => (
         <Fragment key={arrow.id}>
           {step < 0 && <IngressNote arrow={arrow} link={link} />}
           <ArrowLabel arrow={arrow} link={link} step={step} emphasis={emphasis} />
         </Fragment>
       ))}
-    </>
-  );
-}
-
-/** The symbols at which stubs from the clients begin. */
-export function ClientSymbols({ placed }: { placed: PlacedGroup }): JSX.Element {
-  return (
-    <>
-      {placed.arrows.map(
-        ({ id, origin }) =>
-          origin && (
-            <MonitorSmartphone
-              key={id}
-              data-hint={t`Clients outside the cluster`}
-              aria-hidden="true"
-              className="absolute text-t2"
-              style={rectStyle(origin)}
-            />
-          ),
-      )}
     </>
   );
 }
@@ -157,7 +131,7 @@ function IngressNote({ arrow: { points, label }, link }: { arrow: PlacedArrow; l
   const [start, end] = points as [Point, Point];
   const { x, y } = middleOf(points);
   const isIngress = link.from === null && link.to?.ports.every(({ mode }) => mode === 'ingress');
-  const isLabelAbove = label !== null && label.y + label.height <= y + 1;
+  const isLabelAbove = label !== null && label.y + label.h <= y + 1;
   if (!isIngress || !isLabelAbove || points.length > 2 || end.x - start.x < ROUTE_NOTE_WIDTH) return null;
   return (
     <span

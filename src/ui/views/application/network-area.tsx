@@ -3,13 +3,15 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { boxStyle, type Measure } from '../canvas/geometry.ts';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import { withoutStack } from '../canvas/short-names.ts';
+import { SMALL_TYPE } from '../parts/sizes.ts';
+import { monoWidth } from './box-sizes.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
-import type { Rect } from './layout/types.ts';
+import type { PlacedNetwork } from './layout/types.ts';
 import { NetworkMark } from './network-marks.tsx';
 import type { Prominence } from './prominence.ts';
-import { rectStyle } from './rect-style.ts';
 import type { NetworkInfo } from './workloads.ts';
 
 /** In percent. */
@@ -18,18 +20,18 @@ const TINT: Record<Prominence, number> = { active: 14, plain: 6, receded: 0 };
 interface Props {
   network: NetworkInfo;
   stack: string | null;
-  /** Absent in a legend. */
-  area?: Rect;
-  label: Rect;
-  hasSubnet?: boolean;
+  placed: PlacedNetwork;
+  measure: Measure;
   prominence: Prominence;
 }
 
-export function NetworkArea({ network, stack, area, label, hasSubnet, prominence }: Props): JSX.Element {
+export function NetworkArea({ network, stack, placed: { area, label }, measure, prominence }: Props): JSX.Element {
   const { id, name, subnet, position } = network;
   const colour = useCluster(({ theme }) => (prominence === 'receded' ? 'var(--t3)' : networkColour(position, theme)));
   const emphasis = useEmphasis(`network:${id}`);
   const title = t`Network ${name}`;
+  const shortName = withoutStack({ name, stack });
+  const hasSubnet = area && measure(shortName, SMALL_TYPE, 700) + monoWidth(` ${subnet}`) <= label.w;
   return (
     <>
       {area && (
@@ -39,7 +41,7 @@ export function NetworkArea({ network, stack, area, label, hasSubnet, prominence
           data-hint={title}
           className="absolute rounded-card border-[1.5px]"
           style={{
-            ...rectStyle(area),
+            ...boxStyle(area),
             borderColor: prominence === 'receded' ? 'var(--line)' : colour,
             background: `color-mix(in srgb, ${colour} ${TINT[emphasis ? 'active' : prominence]}%, transparent)`,
           }}
@@ -53,17 +55,10 @@ export function NetworkArea({ network, stack, area, label, hasSubnet, prominence
         data-hint={`${title} ${subnet}`.trim()}
         data-prominence={prominence}
         className="absolute z-1 flex items-center gap-0.5 leading-none whitespace-nowrap underline-offset-4 hover:underline aria-[current]:underline data-[prominence=active]:underline"
-        style={{
-          left: label.x,
-          top: label.y + label.height - LABEL_HEIGHT,
-          height: LABEL_HEIGHT,
-          minWidth: LABEL_HEIGHT,
-          paddingTop: LABEL_HEIGHT - label.height,
-          color: colour,
-        }}
+        style={{ left: label.x, top: label.y, height: label.h, minWidth: LABEL_HEIGHT, color: colour }}
       >
         {!area && <NetworkMark network={network} />}
-        <b>{withoutStack({ name, stack })}</b>
+        <b>{shortName}</b>
         {hasSubnet && <span className="ml-1.5 font-mono text-t2">{subnet}</span>}
       </button>
     </>

@@ -5,32 +5,33 @@ import { MonitorSmartphone } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Place } from '../../../protocol/request-story.ts';
 import { hasCapability } from '../../state/capabilities.ts';
+import type { Box as Rect } from '../../state/geometry.ts';
+import { boxStyle } from '../canvas/geometry.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { useIsVisited } from '../canvas/visitors/use-visitors.ts';
 import { type Box, type Group, worstPort } from './diagram.ts';
-import type { Density, Rect } from './layout/types.ts';
+import type { Metrics } from './layout/metrics.ts';
 import type { Prominence } from './prominence.ts';
-import { rectStyle } from './rect-style.ts';
 import { VisitedClients } from './visited-clients.tsx';
 
 interface Props {
   box: Exclude<Box, { kind: 'workload' }>;
   group: Group;
   rect: Rect;
-  density: Density;
+  metrics: Metrics;
   prominence: Prominence;
   /** The sender of the followed request. */
   caller: Place | undefined;
 }
 
-interface Line {
+interface Note {
   text: string;
   isBad?: boolean;
 }
 
-export function PlainBox({ box, group, rect, density, prominence, caller }: Props): JSX.Element {
+export function PlainBox({ box, group, rect, metrics: { density }, prominence, caller }: Props): JSX.Element {
   const [name, usual] = textsOf(box, group);
-  const lines = caller && box.kind === 'clients' ? callerLines(caller) : usual;
+  const note = caller && box.kind === 'clients' ? callerNote(caller) : usual;
   const stack = group.stack ?? '';
   const isVisited = useIsVisited(stack) && box.kind === 'clients' && !caller;
   const frame =
@@ -39,17 +40,17 @@ export function PlainBox({ box, group, rect, density, prominence, caller }: Prop
     'data-hint': hintOf(box),
     'data-prominence': prominence,
     className: `absolute flex flex-col items-center justify-center rounded-card border border-node-edge text-center leading-[15px] wrap-anywhere ${frame} ring-t1 data-[prominence=active]:ring-3 data-[prominence=receded]:text-t2`,
-    style: rectStyle(rect),
+    style: boxStyle(rect),
   };
   const content = (
     <>
-      {box.kind === 'clients' && density === 'large' && <MonitorSmartphone aria-hidden="true" className="text-t2" />}
+      {box.kind === 'clients' && (density === 'large' || density === 'full') && (
+        <MonitorSmartphone aria-hidden="true" className="text-t2" />
+      )}
       {name && <b>{name}</b>}
-      {(name && density === 'tiny' ? [] : lines).map(({ text, isBad }) => (
-        <span key={text} className={isBad ? 'text-danger' : 'text-t2'}>
-          {text}
-        </span>
-      ))}
+      {note && !(name && density === 'tiny') && (
+        <span className={note.isBad ? 'text-danger' : 'text-t2'}>{note.text}</span>
+      )}
     </>
   );
   return box.kind === 'reference' ? (
@@ -62,36 +63,33 @@ export function PlainBox({ box, group, rect, density, prominence, caller }: Prop
 }
 
 /** The clients' status is about another request. A shell is named by its node, as on the packet. */
-const callerLines = (caller: Place): Line[] => (caller.is === 'node' ? [{ text: caller.machine }] : []);
+const callerNote = (caller: Place): Note | null => (caller.is === 'node' ? { text: caller.machine } : null);
 
-/** Returns the name and the lines below it. */
-export function textsOf(box: Props['box'], { links, stack }: Group): [string, Line[]] {
+/** Returns the name and the note below it. */
+export function textsOf(box: Props['box'], { links, stack }: Group): [string, Note | null] {
   switch (box.kind) {
     case 'clients': {
       // A real swarm does not reveal its clients, only where they can connect.
-      if (!hasCapability('traffic')) return [t`Published`, []];
+      if (!hasCapability('traffic')) return [t`Published`, null];
       const rows = [...links.values()].flatMap(({ from, ports }) =>
         from === null ? ports.flatMap(({ connection }) => connection ?? []) : [],
       );
-      const latest = rows.toSorted((a, b) => (a.lastSuccessAt ?? 0) - (b.lastSuccessAt ?? 0)).at(-1);
-      return [
-        t`Clients`,
-        latest && latest.lastStatus >= 500 ? [{ text: `HTTP ${latest.lastStatus}`, isBad: true }] : [],
-      ];
+      const status = rows.toSorted((a, b) => (a.lastSuccessAt ?? 0) - (b.lastSuccessAt ?? 0)).at(-1)?.lastStatus ?? 0;
+      return [t`Clients`, status >= 500 ? { text: `HTTP ${status}`, isBad: true } : null];
     }
     case 'reference': {
       const { name, stack: home } = box.workload;
-      return [name, [{ text: home === stack ? t`Filtered out` : t`Not in this group` }]];
+      return [name, { text: home === stack ? t`Filtered out` : t`Not in this group` }];
     }
     case 'address': {
-      if (box.isExternal) return [box.host, [{ text: t`External` }]];
+      if (box.isExternal) return [box.host, { text: t`External` }];
       const isAwaited = [...links.values()].every(
         (link) => link.toBox !== box.id || worstPort(link).status === 'waiting',
       );
-      return [box.host, [isAwaited ? { text: t`Not created yet` } : { text: t`Not reached`, isBad: true }]];
+      return [box.host, isAwaited ? { text: t`Not created yet` } : { text: t`Not reached`, isBad: true }];
     }
     case 'vacancy':
-      return ['', [{ text: t`No services` }]];
+      return ['', { text: t`No services` }];
   }
 }
 

@@ -6,7 +6,7 @@ import { toneOf } from '../canvas/visitors/remark-lines.tsx';
 import { briefRemarkOn, isTrouble } from '../canvas/visitors/remarks.ts';
 import { ShareBar, versionShares } from '../canvas/visitors/share-bar.tsx';
 import { useShownApplication } from '../canvas/visitors/use-visitors.ts';
-import type { Density } from './layout/types.ts';
+import type { Density } from './layout/metrics.ts';
 
 export function VisitedClients({ stack, density }: { stack: string; density: Density }): JSX.Element | null {
   const application = useShownApplication(stack);

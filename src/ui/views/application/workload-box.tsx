@@ -3,29 +3,29 @@ import { plural, t } from '@lingui/core/macro';
 import { ArrowRight, Database, FolderOpen, X } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
+import type { Box } from '../../state/geometry.ts';
 import { heldText } from '../../state/held-data.ts';
 import { fitting, rulerOf } from '../canvas/fit-words.ts';
-import type { Measure } from '../canvas/geometry.ts';
+import { boxStyle, type Measure } from '../canvas/geometry.ts';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import { withoutStack } from '../canvas/short-names.ts';
+import { TaskQueue } from '../parts/load-marks.tsx';
 import { SMALL_TYPE } from '../parts/sizes.ts';
 import { ServiceIcon } from '../parts/task-icon.tsx';
 import { useTaskStyle } from '../parts/task-style.ts';
 import { BoxBody } from './box-body.tsx';
-import { BOX, headWidth, ICON_WIDTH } from './box-sizes.ts';
-import { MARK_PITCH, metricsOf } from './layout/metrics.ts';
-import type { Density, Rect } from './layout/types.ts';
+import { BOX, bodyOf, headWidth, ICON_WIDTH } from './box-sizes.ts';
+import { MARK_PITCH, type Metrics } from './layout/metrics.ts';
 import { NetworkMarks, useHighlight } from './network-marks.tsx';
 import type { Prominence } from './prominence.ts';
-import { rectStyle } from './rect-style.ts';
 import type { TestMark } from './test-marks.ts';
 import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
 import './application.css';
 
 interface Props {
   workload: WorkloadInfo;
-  rect: Rect;
-  density: Density;
+  rect: Box;
+  metrics: Metrics;
   prominence: Prominence;
   measure: Measure;
   /** Its networks. Null where they are drawn as areas. */
@@ -36,7 +36,7 @@ interface Props {
 }
 
 export function WorkloadBox(props: Props): JSX.Element {
-  const { workload, rect, density, prominence, measure, networks, hasMarks, isFailing, testMark } = props;
+  const { workload, rect, metrics, prominence, measure, networks, hasMarks, isFailing, testMark } = props;
   const { ref, name, replicas, mounts, hueIndex } = workload;
   const emphasis = useEmphasis(ref);
   const isSelected = emphasis === 'selected';
@@ -46,12 +46,15 @@ export function WorkloadBox(props: Props): JSX.Element {
   }, [isSelected, testMark]);
   const highlight = useHighlight(networks);
   const paint = useTaskStyle({ look: isFailing ? 'failed' : 'running', hueIndex }, 'line');
-  const { boxHeight, volumeHeight } = metricsOf[density];
+  const { density, boxHeight, volumeHeight } = metrics;
   const marks = (hasMarks && networks) || [];
   const fits = (type: number, beside: number): boolean =>
-    headWidth(workload, type, measure) + marks.length * MARK_PITCH + beside <= rect.width;
+    headWidth(workload, type, measure) + marks.length * MARK_PITCH + beside <= rect.w;
   const hasIcon = fits(SMALL_TYPE, ICON_WIDTH);
-  const hasInlineVolume = mounts.length > 0 && (volumeHeight === 0 || networks !== null);
+  const hasInlineVolume = mounts.length > 0 && volumeHeight === 0;
+  // A low box has its tasks beside its name.
+  const head = headWidth(workload, SMALL_TYPE, measure) + marks.length * MARK_PITCH + ICON_WIDTH + BOX.gap;
+  const body = bodyOf(rect.w, boxHeight, head);
   const facts = [...factsOf(workload, networks ?? []), ...(testMark ? [markText(testMark)] : [])];
   const MarkIcon = testMark === 'cause' ? X : ArrowRight;
   return (
@@ -63,10 +66,10 @@ export function WorkloadBox(props: Props): JSX.Element {
       data-highlight={highlight?.kind}
       data-failing={isFailing || testMark !== undefined || undefined}
       className="workload"
-      style={{ ...rectStyle(rect), ...paint }}
+      style={{ ...boxStyle(rect), ...paint }}
     >
       <div
-        data-density={density}
+        data-bare={!body || undefined}
         className="workload-card"
         style={{ height: boxHeight, ...(highlight?.kind === 'member' && { outline: `3px solid ${highlight.colour}` }) }}
       >
@@ -78,7 +81,12 @@ export function WorkloadBox(props: Props): JSX.Element {
             aria-label={[name, ...facts].join(', ')}
             aria-current={isSelected || undefined}
             className="workload-head"
-            style={{ height: BOX.head, gap: BOX.gap, paddingInline: BOX.padding + 1 }}
+            style={{
+              width: body?.isBeside ? head : '100%',
+              height: density === 'tiny' ? boxHeight : BOX.head,
+              gap: BOX.gap,
+              paddingInline: BOX.padding + 1,
+            }}
           >
             {hasIcon && <ServiceIcon {...workload} />}
             <b
@@ -93,9 +101,9 @@ export function WorkloadBox(props: Props): JSX.Element {
             <span className={`font-bold ${replicas?.isFailing ? 'text-danger' : ''}`}>{replicas?.figure}</span>
           </button>
         </Tooltip>
-        <BoxBody workload={workload} width={rect.width} height={boxHeight} measure={measure} />
+        {body ? <BoxBody workload={workload} room={body} measure={measure} /> : <TaskQueue tiles={workload.tiles} />}
       </div>
-      {mounts.length > 0 && !hasInlineVolume && <Volumes workload={workload} width={rect.width} measure={measure} />}
+      {mounts.length > 0 && !hasInlineVolume && <Volumes workload={workload} width={rect.w} measure={measure} />}
       {testMark && (
         <span data-test-mark={testMark}>
           <MarkIcon size={10} strokeWidth={4} aria-hidden="true" />

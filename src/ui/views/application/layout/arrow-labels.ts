@@ -1,68 +1,40 @@
-/** Offers the label pass the spots along each arrow, those nearest to its tip first. */
-import type { Box } from '../../../state/geometry.ts';
-import { placeLabels } from '../../canvas/labels/place-labels.ts';
-import { LABEL_HEIGHT } from './metrics.ts';
-import type { GraphArrow, PlacedArrow, Point, Rect } from './types.ts';
+/** Offers the label pass the spots along each arrow: beside it before on it, and clear of the edges of areas if it can. */
+import { type Box, overlaps } from '../../../state/geometry.ts';
+import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
+import { contains, placeLabels } from '../../canvas/labels/place-labels.ts';
+import { HEAD_ROOM, LABEL_HEIGHT } from './metrics.ts';
+import type { GraphArrow, PlacedArrow } from './types.ts';
 
-/** A label leaves this much of a segment uncovered, for the arrowhead or a corner. */
-const CLEARANCE = 9;
 const SLIDE = 16;
+/** The distances by which a label beside its arrow may move along it, nearest first. */
+const SHIFTS = Array.from({ length: 15 }, (_, index) => (index % 2 === 0 ? index : -index - 1));
 
 export function labelArrows(
   arrows: readonly GraphArrow[],
-  lines: readonly (readonly Point[])[],
-  obstacles: readonly Rect[],
-  bounds: Rect,
-  hasRoomBeside: boolean,
+  lines: readonly Polyline[],
+  obstacles: readonly Box[],
+  areas: readonly Box[],
+  bounds: Box,
 ): PlacedArrow[] {
-  const offers = arrows.map(({ id, labelWidth }, index) => ({
-    id,
-    points: lines[index]!,
-    spots: spotsAlong(lines[index]!, labelWidth, hasRoomBeside),
+  const labels = arrows.map(({ labelWidth }, index) => ({
+    priority: 0,
+    places: spotsAlong(lines[index]!, labelWidth, areas),
   }));
-  return withLabels(offers, obstacles, bounds);
+  const places = placeLabels(labels, obstacles, bounds);
+  return arrows.map(({ id }, index) => ({ id, points: lines[index]!, label: places[index] ?? null }));
 }
 
-const boxOf = (rect: Rect): Box & { rect: Rect } => ({ x: rect.x, y: rect.y, w: rect.width, h: rect.height, rect });
-
-export function withLabels(
-  arrows: readonly (Omit<PlacedArrow, 'label'> & { spots: readonly Rect[] })[],
-  obstacles: readonly Rect[],
-  bounds: Rect,
-): PlacedArrow[] {
-  const labels = arrows.map(({ spots }) => ({ priority: 0, places: spots.map(boxOf) }));
-  const places = placeLabels(labels, obstacles.map(boxOf), boxOf(bounds));
-  return arrows.map(({ id, points }, index) => ({ id, points, label: places[index]?.rect ?? null }));
-}
-
-function spotsAlong(points: readonly Point[], width: number, hasRoomBeside: boolean): Rect[] {
-  const around = (x: number, y: number): Rect => ({
-    x: Math.round(x - width / 2),
-    y: Math.round(y - LABEL_HEIGHT / 2),
-    width,
-    height: LABEL_HEIGHT,
-  });
-  const spots: Rect[] = [];
-  const fallbacks: Rect[] = [];
-  for (let index = points.length - 1; index > 0; index--) {
-    const tip = points[index]!;
-    const tail = points[index - 1]!;
-    const isLevel = tip.y === tail.y;
-    const length = Math.abs(tip.x - tail.x) + Math.abs(tip.y - tail.y);
-    const [x, y] = [(tip.x + tail.x) / 2, (tip.y + tail.y) / 2];
-    const [dx, dy] = isLevel ? [0, LABEL_HEIGHT / 2] : [width / 2 + 3, 0];
-    const beside = [around(x + dx, y - dy), around(x - dx, y + dy)];
-    // A label on a short straight arrow would hide most of it.
-    if (points.length === 2 && !hasRoomBeside) spots.push(around(x, y));
-    (points.length === 2 ? spots : fallbacks).push(...beside);
-    fallbacks.push(around(x, y));
-    const reach = (isLevel ? width : LABEL_HEIGHT) / 2 + CLEARANCE;
-    for (let distance = reach + Math.min(SLIDE, length / 2 - reach); distance >= reach; distance += SLIDE) {
-      if (distance > length - reach) break;
-      spots.push(
-        around(tip.x + ((tail.x - tip.x) * distance) / length, tip.y + ((tail.y - tip.y) * distance) / length),
-      );
-    }
-  }
-  return [...spots, ...fallbacks];
+function* spotsAlong(line: Polyline, w: number, areas: readonly Box[]): Generator<Box> {
+  const [length, h] = [lengthOf(line), LABEL_HEIGHT];
+  const isLevel = line.at(-1)!.y === line.at(-2)!.y;
+  const [dx, dy] = isLevel ? [0, -h / 2 - 3] : [w / 2 + HEAD_ROOM / 2, 0];
+  const nearest = line.length === 2 ? length / 2 : isLevel ? w / 2 + HEAD_ROOM / 2 : h / 2 + 1;
+  const at = (distance: number, side: number): Box => {
+    const { x, y } = pointAlong(line, length - distance);
+    return { x: Math.round(x + side * dx - w / 2), y: Math.round(y + side * dy - h / 2), w, h };
+  };
+  const beside = [1, -1].flatMap((side) => SHIFTS.map((by) => at(nearest + by, side)));
+  const isOnEdge = (spot: Box): number => Number(areas.some((area) => overlaps(area, spot) && !contains(area, spot)));
+  yield* beside.sort((a, b) => isOnEdge(a) - isOnEdge(b));
+  for (let distance = nearest; distance < length; distance += SLIDE) yield at(distance, 0);
 }

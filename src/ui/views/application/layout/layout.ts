@@ -1,67 +1,140 @@
 /**
- * Lays out the Application view: a pure function of the graph and the container's size. Networks are areas where those fit with
- * whole names, and marks on the boxes of a dependency graph otherwise. If neither fits, the one that overflows less scrolls.
+ * Lays out the Application view: a pure function of the graph and the container's size.
+ *
+ * Each group is a grid. Its columns follow the calls from left to right, or from top to bottom in a narrow container. The boxes of
+ * a column are on the same networks, so a network is a rectangle around some columns. An arrow crosses the gutter to the next
+ * column, or takes a lane between the rows. Of all sizes of box and numbers of rows, the layout takes the most readable that fits.
+ * Where areas do not fit, the boxes carry marks of their networks. If nothing fits, the layout that overflows least scrolls.
  */
 import { cached } from '../../../../lib/cached.ts';
-import { layOutAreas, showsWholeNames } from './area-layout.ts';
-import { layOutGraph } from './graph-layout.ts';
-import { overflowOf } from './overflow.ts';
-import {
-  between,
-  type GraphGroup,
-  type Layout,
-  overlaps,
-  type PlacedArrow,
-  type PlacedGroup,
-  type Size,
-} from './types.ts';
+import type { Box } from '../../../state/geometry.ts';
+import type { Size } from '../../canvas/element-size.ts';
+import { labelArrows } from './arrow-labels.ts';
+import { drawGrid } from './draw-grid.ts';
+import { type Grid, gridOf } from './grid.ts';
+import { layersOf } from './layers.ts';
+import { type MeasuredGrid, measureGrid } from './measure-grid.ts';
+import { LABEL_HEIGHT, MARK_PITCH, SIZES } from './metrics.ts';
+import type { GraphGroup, Layout, PlacedGroup, Style } from './types.ts';
+
+const ROW_COUNTS = [1, 2, 3, 4, 5, 6, 8, 11, 15, 20, 30, 50];
+const MOST_GROUPS_ACROSS = 3;
+const GROUP_GAP = { x: 24, y: 4 };
+const HEADER_GAP = { x: 12, y: 0 };
+/** Each of these is as bad as so many steps towards smaller boxes. */
+const COST = { lane: 2, row: 0.1, marks: 12, otherDirection: 20, splitNetwork: 100 } as const;
+/** In a narrower container, columns run from top to bottom if they can. */
+const LEAST_WIDTH_ACROSS = 520;
+
+interface Option extends Size {
+  readonly cost: number;
+}
+
+interface GroupOption extends Option {
+  readonly measured: MeasuredGrid;
+  /** The title, if the group has one, and then the networks of the legend. */
+  readonly header: readonly Box[];
+  /** The grid begins at this height. */
+  readonly top: number;
+}
 
 /**
- * Pass the same `groups` while only the size changes, so that their ranks are computed once.
+ * Pass the same `groups` while only the size changes, so that their grids are computed once.
  * `isLarge`: the groups have too many boxes for areas, and are listed one below the other.
  */
 export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boolean): Layout {
-  if (isLarge) return layOutGraph(groups, size, true);
-  // Only a graph has a legend.
-  if (groups.some(({ lineLegendWidth }) => lineLegendWidth)) return layOutGraph(groups, size);
-  const areas = layOutAreas(groups, size);
-  const every = (check: (group: GraphGroup, placed: PlacedGroup) => boolean): boolean =>
-    areas.groups.every((placed, index) => check(groups[index]!, placed));
-  if (areas.width > size.width || !every(showsWholeNames)) return layOutGraph(groups, size);
-  if (overflowOf(areas, size) === 0 && every(isClear)) return areas;
-  const graph = layOutGraph(groups, size);
-  if (overflowOf(areas, size) >= overflowOf(graph, size)) return graph;
-  // Arrows that can be followed are worth more than their ports, or than a single area.
-  if (!every((_, placed) => placed.areas.length === 1 && isTangled(placed.arrows))) return areas;
-  const bare = layOutGraph(groups.map(withoutInnerLabels), size);
-  return overflowOf(bare, size) === 0 ? bare : areas;
-}
-
-const bareGroups = new WeakMap<GraphGroup, GraphGroup>();
-
-/** Only the arrows from outside keep their labels. */
-const withoutInnerLabels = (group: GraphGroup): GraphGroup =>
-  cached(bareGroups, group, ({ boxes, arrows }) => ({
-    ...group,
-    arrows: arrows.map((arrow) =>
-      boxes.some(({ id, role }) => id === arrow.from && role === 'caller') ? arrow : { ...arrow, labelWidth: 0 },
+  const needsLarge = groups.some(({ boxes }) => boxes.some(({ hasSeveralTasks }) => hasSeveralTasks));
+  const styles = SIZES.slice(needsLarge ? 0 : 1).flatMap((metrics) =>
+    (isLarge ? [false] : [true, false]).flatMap((hasAreas) =>
+      [false, true].map((isDown): Style => ({ metrics, hasAreas, isDown })),
     ),
-  }));
-
-/**
- * Returns true if each network is one area and each arrow has its label. A single area says little, so it is not worth arrows
- * that cross or run backwards, or names in smaller type.
- */
-function isClear(group: GraphGroup, { areas, arrows, boxes, density }: PlacedGroup): boolean {
-  const isSplit = new Set(areas.map(({ network }) => network)).size < areas.length;
-  if (isSplit || arrows.some(({ label }) => label === null)) return false;
-  const wanted = new Map(group.boxes.map(({ id, markedWidths }) => [id, markedWidths?.[density] ?? 0]));
-  return areas.length > 1 || (!isTangled(arrows) && boxes.every(({ id, rect }) => rect.width >= wanted.get(id)!));
+  );
+  const options = styles.flatMap((style) =>
+    Array.from({ length: isLarge ? 1 : Math.min(groups.length, MOST_GROUPS_ACROSS) }, (_, index) => {
+      const width = Math.floor((size.width - index * GROUP_GAP.x) / (index + 1));
+      const share = { width, height: size.height / Math.ceil(groups.length / (index + 1)) - GROUP_GAP.y };
+      const chosen = groups.map((group) => bestOf(optionsOf(group, style, share), share));
+      const isTurned = style.isDown !== size.width < LEAST_WIDTH_ACROSS;
+      const cost =
+        SIZES.indexOf(style.metrics) +
+        (style.hasAreas ? 0 : COST.marks) +
+        (isTurned ? COST.otherDirection : 0) +
+        chosen.reduce((sum, one) => sum + one.cost / groups.length, 0);
+      return { ...inLines(chosen, isLarge ? 0 : size.width, GROUP_GAP), style, chosen, cost };
+    }),
+  );
+  const { width, height, rects, style, chosen } = bestOf(options, size);
+  const placed = groups.map((group, index) => placeGroup(group, chosen[index]!, style, rects[index]!));
+  return { width, height, ...style, groups: placed };
 }
 
-/** The segments must be horizontal or vertical. */
-function isTangled(arrows: readonly PlacedArrow[]): boolean {
-  if (arrows.some(({ points }) => points.at(-1)!.x < points[0]!.x)) return true;
-  const segments = arrows.flatMap(({ points }) => points.slice(1).map((to, index) => between(points[index]!, to)));
-  return segments.some((a) => segments.some((b) => overlaps(a, b)));
+/** Returns the cheapest option that fits, or else the one that overflows least. Scrolling sideways is much worse. */
+function bestOf<One extends Option>(options: readonly One[], room: Size): One {
+  const overflow = ({ width, height }: Size): number =>
+    1000 * Math.max(0, width - room.width) + Math.max(0, height - room.height);
+  return options.toSorted((a, b) => overflow(a) - overflow(b) || a.cost - b.cost)[0]!;
+}
+
+const knownGrids = { areas: new WeakMap<GraphGroup, Grid[]>(), marks: new WeakMap<GraphGroup, Grid[]>() };
+
+function gridsOf(group: GraphGroup, hasAreas: boolean): Grid[] {
+  return cached(knownGrids[hasAreas ? 'areas' : 'marks'], group, () => {
+    const layers = layersOf(group, hasAreas);
+    const longest = Math.max(0, ...layers.map(({ length }) => length));
+    const counts = [...ROW_COUNTS.filter((rows) => rows < longest), longest];
+    return counts.map((rows) => gridOf(layers, group.arrows, rows));
+  });
+}
+
+function optionsOf(group: GraphGroup, style: Style, room: Size): GroupOption[] {
+  const legend = style.hasAreas ? [] : Object.values(group.networkWidths).map((width) => MARK_PITCH + width);
+  const widths = [group.titleWidth, ...legend].filter((width) => width > 0);
+  const sizes = widths.map((width) => ({ width: Math.min(width, room.width), height: LABEL_HEIGHT }));
+  const header = inLines(sizes, room.width, HEADER_GAP);
+  return gridsOf(group, style.hasAreas).map((grid) => {
+    const measured = measureGrid(group, grid, style, { ...room, height: room.height - header.height });
+    const { areas } = measured;
+    const fitsBesideAreas = !style.isDown && areas.length > 0 && areas.every(({ u }) => header.width < u[0]);
+    const top = fitsBesideAreas ? 0 : header.height;
+    const splits = areas.length - new Set(areas.map(({ network }) => network)).size;
+    const lanes = grid.routes.filter(({ lane }) => lane).length;
+    return {
+      width: Math.max(header.width, measured.width),
+      height: top + measured.height,
+      cost: COST.lane * lanes + COST.row * grid.rows + COST.splitNetwork * splits,
+      measured,
+      header: header.rects,
+      top,
+    };
+  });
+}
+
+function placeGroup(group: GraphGroup, { measured, header, top }: GroupOption, style: Style, rect: Box): PlacedGroup {
+  const { boxes, networks: areas, lines } = drawGrid(group, measured, style, { x: 0, y: top });
+  const title = group.titleWidth > 0 ? header[0] : undefined;
+  const legend = header.slice(title ? 1 : 0);
+  const networks = style.hasAreas
+    ? areas
+    : Object.keys(group.networkWidths).map((network, index) => ({ network, label: legend[index]! }));
+  const obstacles = [...header, ...boxes.map((box) => box.rect), ...networks.map(({ label }) => label)];
+  const arrows = labelArrows(
+    group.arrows,
+    lines,
+    obstacles,
+    areas.map(({ area }) => area!),
+    { ...rect, x: 0, y: 0 },
+  );
+  return { ...rect, id: group.id, title, boxes, networks, arrows };
+}
+
+/** Sets items side by side, and begins a new line where one would reach beyond `available`. */
+function inLines(items: readonly Size[], available: number, gap: typeof GROUP_GAP): Size & { rects: Box[] } {
+  let [x, y, width, height] = [0, 0, 0, 0];
+  const rects = items.map(({ width: w, height: h }) => {
+    if (x > 0 && x + w > available) [x, y] = [0, height + gap.y];
+    const rect = { x, y, w, h };
+    [x, width, height] = [x + w + gap.x, Math.max(width, x + w), Math.max(height, y + h)];
+    return rect;
+  });
+  return { width, height, rects };
 }

@@ -1,5 +1,5 @@
 /** Finds the runs of neighbouring columns that each network covers, and stacks the runs that overlap. */
-import type { Grid } from './arrange.ts';
+import type { GraphBox } from './types.ts';
 
 export interface Run {
   readonly network: string;
@@ -9,22 +9,19 @@ export interface Run {
   level: number;
 }
 
-export function networkRuns({ columns }: Grid): Run[] {
+/** All boxes of a column must be on the same networks. */
+export function networkRuns(columns: readonly (readonly GraphBox[])[]): Run[] {
   const runs: Run[] = [];
-  for (const [column, { like }] of columns.entries())
-    for (const network of like.networks) {
+  for (const [column, [box]] of columns.entries())
+    for (const network of box!.networks) {
       const run = runs.find((one) => one.network === network && one.last === column - 1);
       if (run) run.last = column;
       else runs.push({ network, first: column, last: column, level: 0 });
     }
   runs.sort((a, b) => b.last - b.first - (a.last - a.first));
   for (const [index, run] of runs.entries()) {
-    const outer = runs.slice(0, index).filter((other) => shareColumn(run, other));
+    const outer = runs.slice(0, index).filter((other) => run.first <= other.last && other.first <= run.last);
     run.level = Math.max(-1, ...outer.map(({ level }) => level)) + 1;
   }
   return runs;
-}
-
-export function shareColumn(a: Run, b: Run): boolean {
-  return a.first <= b.last && b.first <= a.last;
 }

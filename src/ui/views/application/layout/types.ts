@@ -1,17 +1,20 @@
 /** Input and output of the Application view's layout. All lengths are CSS pixels. */
+import type { Box, Point } from '../../../state/geometry.ts';
+import type { Size } from '../../canvas/element-size.ts';
+import type { Polyline } from '../../canvas/geometry.ts';
+import type { Metrics } from './metrics.ts';
 
 export interface GraphBox {
   readonly id: string;
-  /** Callers stand before the group's members and outsiders after them. */
-  readonly role: 'caller' | 'member' | 'outsider';
+  /** Callers stand before the group's members and outsiders after them. A vacancy only holds an area open. */
+  readonly role: 'caller' | 'member' | 'outsider' | 'vacancy';
   readonly networks: readonly string[];
-  readonly hasVolume: boolean;
-  /** It holds only a word or two. */
-  readonly isNarrow: boolean;
   /** The least width that shows its whole name on one line. */
-  readonly leastWidths: Readonly<Record<Density, number>>;
-  /** Its width in a dependency graph, with the marks of its networks. Null: it only holds an area open, and is left out there. */
-  readonly markedWidths: Readonly<Record<Density, number>> | null;
+  readonly width: number;
+  /** The further width that the marks of its networks take. */
+  readonly marksWidth?: number;
+  readonly hasVolume?: boolean;
+  readonly hasSeveralTasks?: boolean;
 }
 
 /** There is at most one arrow from one box to another, and none from a box to itself. */
@@ -19,7 +22,6 @@ export interface GraphArrow {
   readonly id: string;
   readonly from: string;
   readonly to: string;
-  /** 0: a graph leaves the label out. */
   readonly labelWidth: number;
 }
 
@@ -33,81 +35,48 @@ export interface GraphGroup {
   readonly arrows: readonly GraphArrow[];
   /** Width of each network's name, by id. */
   readonly networkWidths: Readonly<Record<string, number>>;
-  /** Present if it has two kinds of arrow, which its legend has to tell apart. */
-  readonly lineLegendWidth?: number;
 }
 
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface Rect extends Point, Size {}
-
-export interface PlacedBox {
-  readonly id: string;
-  /** Includes the volume below the box. */
-  readonly rect: Rect;
-}
-
-/** A network whose members cannot all stand next to each other has several areas. */
-export interface PlacedArea {
+export interface PlacedNetwork {
   readonly network: string;
-  readonly rect: Rect;
+  /** Absent if its members carry its mark, and its name stands in a legend. */
+  readonly area?: Box;
   /** The free space for its name. */
-  readonly label: Rect;
-}
-
-/** Names the network that a mark stands for. */
-export interface LegendEntry {
-  readonly network: string;
-  readonly rect: Rect;
+  readonly label: Box;
 }
 
 export interface PlacedArrow {
   readonly id: string;
   /** Corners of its line. A curve has many. */
-  readonly points: readonly Point[];
+  readonly points: Polyline;
   /** Null if there is no room for it. */
-  readonly label: Rect | null;
-  /** The place of a client symbol, if the arrow is a stub that begins there and not at the box of the clients. */
-  readonly origin?: Rect;
+  readonly label: Box | null;
 }
 
-export type Density = 'large' | 'full' | 'compact' | 'tiny';
-
-/** Coordinates are relative to the group's top left corner. */
-export interface PlacedGroup extends Size {
+/** The coordinates of its parts are relative to its top left corner. */
+export interface PlacedGroup extends Box {
   readonly id: string;
-  readonly density: Density;
-  readonly title: Rect | null;
-  readonly boxes: readonly PlacedBox[];
-  readonly areas: readonly PlacedArea[];
-  /** Null if networks are drawn as areas, and not as marks on the boxes. */
-  readonly legend: readonly LegendEntry[] | null;
-  readonly lineLegend?: Rect | undefined;
+  readonly title: Box | undefined;
+  /** A box's rectangle includes the volume below it. */
+  readonly boxes: readonly { readonly id: string; readonly rect: Box }[];
+  readonly networks: readonly PlacedNetwork[];
   /** In the order of the graph's arrows. */
   readonly arrows: readonly PlacedArrow[];
 }
 
-export interface Layout extends Size {
-  readonly groups: readonly (PlacedGroup & Point)[];
+/** All groups of a diagram are drawn in the same way. */
+export interface Style {
+  readonly metrics: Metrics;
+  /** Networks are areas around their members, and not marks on them. */
+  readonly hasAreas: boolean;
+  /** The columns follow each other from top to bottom. */
+  readonly isDown: boolean;
 }
 
-export function overlaps(a: Rect, b: Rect): boolean {
-  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+export interface Layout extends Size, Style {
+  readonly groups: readonly PlacedGroup[];
 }
 
 export function moved<Shape extends Point>(shape: Shape, by: Point): Shape {
   return { ...shape, x: shape.x + by.x, y: shape.y + by.y };
-}
-
-/** The rectangle that has the two points as opposite corners. */
-export function between(a: Point, b: Point): Rect {
-  return { x: Math.min(a.x, b.x), y: Math.min(a.y, b.y), width: Math.abs(a.x - b.x), height: Math.abs(a.y - b.y) };
 }

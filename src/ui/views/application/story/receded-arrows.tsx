@@ -1,11 +1,10 @@
 /** The arrows of one group behind a followed request. They have no labels or statuses, which are about other requests. */
 import type { JSX } from 'react';
 import type { Followed } from '../../../state/followed.ts';
-import { ArrowLine } from '../arrow-line.tsx';
+import { ArrowLayer, ArrowLine } from '../arrow-line.tsx';
 import type { DrawnCall, Group } from '../diagram.ts';
 import type { PlacedGroup } from '../layout/types.ts';
 import { isReturning } from '../story-calls.ts';
-import { wholeLine } from './step-line.ts';
 
 interface Props {
   group: Group;
@@ -16,14 +15,8 @@ interface Props {
 
 export function RecededArrows({ group, placed, followed: { story, step, index }, calls }: Props): JSX.Element {
   return (
-    <svg
-      aria-hidden="true"
-      width={placed.width}
-      height={placed.height}
-      className="pointer-events-none absolute overflow-visible"
-    >
-      {placed.arrows.map((arrow) => {
-        const [id, points] = [arrow.id, wholeLine(arrow)];
+    <ArrowLayer>
+      {placed.arrows.map(({ id, points }) => {
         const link = group.links.get(id)!;
         // An arrow that this request creates has its room from the start, but appears only with its call.
         const isNew = link.ports.every(({ connection, inferred }) => !connection && !inferred);
@@ -38,6 +31,6 @@ export function RecededArrows({ group, placed, followed: { story, step, index },
           </g>
         );
       })}
-    </svg>
+    </ArrowLayer>
   );
 }

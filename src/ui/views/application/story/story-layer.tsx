@@ -2,15 +2,13 @@
 import type { JSX, RefObject } from 'react';
 import type { RequestStep } from '../../../../protocol/request-story.ts';
 import type { Followed } from '../../../state/followed.ts';
-import type { Box } from '../../../state/geometry.ts';
+import type { Box, Point } from '../../../state/geometry.ts';
 import { useElementSize } from '../../canvas/element-size.ts';
 import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
 import RequestLayer from '../../canvas/request/request-layer.tsx';
-import { monoWidth } from '../box-sizes.ts';
 import type { Diagram } from '../diagram.ts';
-import { LABEL_HEIGHT } from '../layout/metrics.ts';
-import { between, type Layout, moved, type PlacedGroup, type Point, type Rect } from '../layout/types.ts';
-import { stepLine, wholeLine } from './step-line.ts';
+import { type Layout, moved, type PlacedGroup } from '../layout/types.ts';
+import { stepLine } from './step-line.ts';
 import { useInSight } from './use-in-sight.ts';
 
 /** Numbers would hide the packet and its direction on a shorter arrow. */
@@ -31,28 +29,21 @@ export function StoryLayer({ followed, diagram, layout, zoom, isCentred, scrolle
   const { story, step, index } = followed;
   const margin = (side: 'width' | 'height'): number => (isCentred ? (size[side] - layout[side] * zoom) / 2 : 0);
   const shown = ({ x, y }: Point): Point => ({ x: margin('width') + x * zoom, y: margin('height') + y * zoom });
-  const boxesOf = (rectsOf: (group: PlacedGroup) => Rect[]): Box[] =>
+  const boxesOf = (rectsOf: (group: PlacedGroup) => Box[]): Box[] =>
     layout.groups.flatMap((group) =>
-      rectsOf(group).map((rect) => ({ ...shown(moved(rect, group)), w: rect.width * zoom, h: rect.height * zoom })),
+      rectsOf(group).map((rect) => ({ ...shown(moved(rect, group)), w: rect.w * zoom, h: rect.h * zoom })),
     );
   const call = diagram.calls[index]!;
   const lineOf = (one: RequestStep): Polyline =>
     stepLine(one, diagram.calls[story.steps.indexOf(one)]!, layout).map(shown);
-  const ends = boxesOf(({ id, boxes, arrows }) =>
-    id === call.group
-      ? [
-          ...boxes.filter((box) => box.id === call.fromBox || box.id === call.toBox).map(({ rect }) => rect),
-          ...arrows.flatMap((arrow) => (arrow.id === call.link && arrow.origin) || []),
-        ]
-      : [],
+  const ends = boxesOf(({ id, boxes }) =>
+    boxes.filter((box) => id === call.group && [call.fromBox, call.toBox].includes(box.id)).map(({ rect }) => rect),
   );
-  const usedName = boxesOf((group) =>
-    networkNames(group, diagram).flatMap(({ name, rect }) => (name === step.network ? rect : [])),
+  const usedName = boxesOf(({ networks }) =>
+    networks.flatMap(({ network, label }) => (diagram.networks.get(network)!.name === step.network ? label : [])),
   );
-  const texts = boxesOf((group) =>
-    [...group.boxes, ...networkNames(group, diagram)]
-      .map(({ rect }) => rect)
-      .concat(group.title ?? [], group.lineLegend ?? []),
+  const texts = boxesOf(({ boxes, networks, title }) =>
+    [...boxes.map(({ rect }) => rect), ...networks.map(({ label }) => label)].concat(title ?? []),
   );
   const onward =
     step.kind === 'balance' && step.receiver
@@ -79,19 +70,12 @@ export function StoryLayer({ followed, diagram, layout, zoom, isCentred, scrolle
 }
 
 /** Returns the strips along the request's short arrows. They reach further down, so that the numbers line up above. */
-function shortArrows({ arrows }: PlacedGroup, { calls }: Diagram): Rect[] {
+function shortArrows({ arrows }: PlacedGroup, { calls }: Diagram): Box[] {
   return arrows
     .filter(({ id, points }) => lengthOf(points) < SHORT_ARROW && calls.some(({ link }) => link === id))
-    .map(wholeLine)
-    .map((line) => between(line[0]!, line.at(-1)!))
-    .map(({ x, y, width, height }) => ({ x: x - 8, y: y - 8, width: width + 16, height: height + 24 }));
-}
-
-function networkNames({ legend, areas }: PlacedGroup, { networks }: Diagram): { name: string; rect: Rect }[] {
-  const names = legend ?? areas.map(({ network, label }) => ({ network, rect: label }));
-  return names.map(({ network, rect }) => {
-    const { name, subnet } = networks.get(network)!;
-    const width = Math.min(rect.width, monoWidth(`${name} ${subnet}`));
-    return { name, rect: { ...rect, width, y: rect.y + rect.height - LABEL_HEIGHT, height: LABEL_HEIGHT } };
-  });
+    .map(({ points }) => {
+      const [a, b] = [points[0]!, points.at(-1)!];
+      const [x, y] = [Math.min(a.x, b.x) - 8, Math.min(a.y, b.y) - 8];
+      return { x, y, w: Math.abs(a.x - b.x) + 16, h: Math.abs(a.y - b.y) + 24 };
+    });
 }

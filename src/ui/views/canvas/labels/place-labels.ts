@@ -14,7 +14,7 @@ export interface Label<Place extends Box = Box> {
   about?: readonly string[];
 }
 
-const contains = (outer: Box, { x, y, w, h }: Box): boolean =>
+export const contains = (outer: Box, { x, y, w, h }: Box): boolean =>
   x >= outer.x && y >= outer.y && x + w <= outer.x + outer.w && y + h <= outer.y + outer.h;
 
 /** Returns the place of each label, in the order of `labels`; undefined if it found none within `bounds`. */

@@ -1,12 +1,15 @@
 /** A bar over the view that lists the partitions, or else the degraded links, and can restore them. */
 
 import { t } from '@lingui/core/macro';
-import type { JSX } from 'react';
+import { type JSX, useLayoutEffect } from 'react';
+import { create } from 'zustand';
 import { carryOut } from '../../../actions/effects.ts';
 import { restoreEffects } from '../../../actions/link-effects.ts';
 import { Button } from '../../../components/button.tsx';
+import { useIsPhone } from '../../../state/breakpoints.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useTools } from '../../../state/tools.ts';
+import { useElementSize } from '../element-size.ts';
 import { cutsOf } from './cuts.ts';
 import { Tag } from './node-tags.tsx';
 import { floatingPanel } from './panel-classes.ts';
@@ -29,14 +32,26 @@ export function useHasUndrawnCuts(): boolean {
   );
 }
 
+/** Returns the height that the strip covers at the bottom of the view, or 0 while it is not shown. */
+export const useCutStripHeight = create<number>(() => 0);
+
+/** The strip's distance from the lower edge. */
+const BELOW = 4;
+
 export default function CutStrip(): JSX.Element {
+  const isPhone = useIsPhone();
+  const [strip, { height }] = useElementSize<HTMLElement>('border');
+  useLayoutEffect(() => {
+    useCutStripHeight.setState(height + BELOW, true);
+    return () => useCutStripHeight.setState(0, true);
+  }, [height]);
   const { partitions, odd } = useCluster(({ snapshot }) => cutsOf(snapshot));
   const entries =
     partitions.length > 1
-      ? partitions.map(({ letter, machines, verdict, hasQuorum }) => ({
+      ? partitions.map(({ letter, machines, verdict, briefly, hasQuorum }) => ({
           tag: letter,
-          names: namesText(machines, 3),
-          text: verdict,
+          names: namesText(machines, isPhone ? 2 : 3),
+          text: (isPhone && briefly[0]) || verdict,
           isGrave: !hasQuorum,
         }))
       : odd.map(({ number, from, to, both, words }) => ({
@@ -48,6 +63,7 @@ export default function CutStrip(): JSX.Element {
   const more = entries.length - MAX_ENTRIES;
   return (
     <section
+      ref={strip}
       aria-label={t`Network faults`}
       className={`${floatingPanel} right-3 bottom-1 flex max-w-[calc(100%-24px)] flex-wrap items-center gap-x-5 gap-y-1 py-1 pr-1 pl-2`}
     >

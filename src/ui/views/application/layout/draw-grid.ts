@@ -1,0 +1,87 @@
+/** Turns a measured grid into rectangles and lines. Arrows stay in its gutters and channels, so they never cross a box. */
+import type { Box, Point } from '../../../state/geometry.ts';
+import type { Polyline } from '../../canvas/geometry.ts';
+import type { Route } from './grid.ts';
+import { heightOf, LANE_PITCH, type MeasuredGrid, type Span } from './measure-grid.ts';
+import { HEAD_ROOM, LABEL_HEIGHT } from './metrics.ts';
+import { type GraphGroup, moved, type PlacedGroup, type Style } from './types.ts';
+
+type GridPoint = readonly [u: number, v: number];
+
+const CURVE_STEPS = 8;
+/** Arrows that run backwards keep this distance from those that run forwards. */
+const OPPOSITE = 11;
+/** Arrows that run downwards attach this far from a box's right edge, clear of the names of networks. */
+const INDENT = 52;
+
+export function drawGrid(
+  group: GraphGroup,
+  measured: MeasuredGrid,
+  style: Style,
+  corner: Point,
+): Pick<PlacedGroup, 'boxes' | 'networks'> & { lines: Polyline[] } {
+  const { grid, columns, rows, channels, areas } = measured;
+  const { isDown, metrics } = style;
+  const pointAt = ([u, v]: GridPoint): Point => moved(isDown ? { x: v, y: u } : { x: u, y: v }, corner);
+  const rectAt = (u: Span, v: Span): Box => {
+    const [start, end] = [pointAt([u[0], v[0]]), pointAt([u[1], v[1]])];
+    return { ...start, w: end.x - start.x, h: end.y - start.y };
+  };
+  const sideOf = (row: number): number => {
+    const [start, end] = rows[row]!;
+    return !isDown ? start + metrics.boxHeight / 2 : areas.length > 0 ? end - INDENT : (start + end) / 2;
+  };
+  const spansOf = (id: string): [Span, Span] => {
+    const { column, row } = grid.cells.get(id)!;
+    const [u, v] = [columns[column]!, rows[row]!];
+    const box = grid.columns[column]!.find((one) => one.id === id)!;
+    const height = heightOf(box, style);
+    return isDown ? [[u[0], u[0] + height], v] : [u, [v[0], v[0] + height]];
+  };
+
+  const lineOf = ({ arrow, from, to, lane }: Route): GridPoint[] => {
+    const [[source, sourceV], [target, targetV]] = [spansOf(arrow.from), spansOf(arrow.to)];
+    const sign = Math.sign(to.column - from.column);
+    const [near, far] = sign > 0 ? ([0, 1] as const) : ([1, 0] as const);
+    const opposes = (other: Route): boolean => other.from.column === to.column && other.to.column === from.column;
+    const shift = sign < 0 && grid.routes.some(opposes) ? OPPOSITE : 0;
+    const start: GridPoint = [source[far], sideOf(from.row) + shift];
+    const exit: GridPoint = [columns[from.column]![far], start[1]];
+    if (!lane) {
+      const tip: GridPoint = [target[near], sideOf(to.row) + shift];
+      if (from.row === to.row) return [start, tip];
+      const neck = columns[to.column]![near] - sign * (HEAD_ROOM + (isDown ? LABEL_HEIGHT - 8 : arrow.labelWidth - 4));
+      return [start, ...curve(exit, [neck, tip[1]]), tip];
+    }
+    const level = channels[lane.channel]! + lane.index * LANE_PITCH;
+    // An arrow leaves a box's face at its far quarter, and each lane enters at a place of its own.
+    const leaving = source[far] - (sign * (source[1] - source[0])) / 4;
+    const entering = Math.max(target[0] + 6, (target[0] + target[1]) / 2 - lane.index * LANE_PITCH);
+    const joining = columns[from.column + sign]![near] - sign * 4;
+    const toLane =
+      from.row === to.row
+        ? [sourceV[1], level].map((v): GridPoint => [leaving, v])
+        : [start, ...curve(exit, [joining, level])];
+    return [...toLane, [entering, level], [entering, targetV[1]]];
+  };
+
+  const networks = areas.map(({ network, u, v, named }) => {
+    const area = rectAt(u, v);
+    const { x, w } = rectAt(columns[named]!, rows[0]!);
+    const free = Math.max(group.networkWidths[network]!, isDown ? w - INDENT - 12 : w - 4);
+    return { network, area, label: { x: x + 4, y: area.y, w: free, h: LABEL_HEIGHT } };
+  });
+  return {
+    boxes: grid.columns.flat().map(({ id }) => ({ id, rect: rectAt(...spansOf(id)) })),
+    networks,
+    lines: grid.routes.map((route) => lineOf(route).map(pointAt)),
+  };
+}
+
+/** Returns points on a cubic Bézier curve whose two control points lie halfway across. */
+function curve([u, v]: GridPoint, [endU, endV]: GridPoint): GridPoint[] {
+  return Array.from({ length: CURVE_STEPS + 1 }, (_, step) => {
+    const t = step / CURVE_STEPS;
+    return [u + (endU - u) * (1.5 * t * (1 - t) + t ** 3), v + (endV - v) * t * t * (3 - 2 * t)];
+  });
+}

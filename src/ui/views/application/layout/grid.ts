@@ -1,0 +1,60 @@
+/** Puts layers into the columns of a grid, and gives a lane to each arrow that skips a column. */
+import type { Layer } from './layers.ts';
+import type { GraphArrow } from './types.ts';
+
+export interface Cell {
+  readonly column: number;
+  readonly row: number;
+}
+
+export interface Route {
+  readonly arrow: GraphArrow;
+  readonly from: Cell;
+  readonly to: Cell;
+  /** Channel `n` lies after row `n`. One more lies outside the areas, for arrows that begin or end outside them. */
+  readonly lane?: { readonly channel: number; readonly index: number };
+}
+
+export interface Grid {
+  readonly columns: readonly Layer[];
+  readonly rows: number;
+  readonly cells: ReadonlyMap<string, Cell>;
+  readonly routes: readonly Route[];
+  /** The number of lanes in each channel. */
+  readonly lanes: readonly number[];
+}
+
+/** A layer with more boxes than there are rows takes several columns. Boxes stand level with their neighbours before them. */
+export function gridOf(layers: readonly Layer[], arrows: readonly GraphArrow[], rows: number): Grid {
+  const cells = new Map<string, Cell>();
+  const columns: Layer[] = [];
+  for (const layer of layers) {
+    const wishes = layer.map((box) => {
+      const others = arrows.flatMap(({ from, to }) => (to === box.id ? from : from === box.id ? to : []));
+      const placed = others.flatMap((id) => cells.get(id)?.row ?? []);
+      return { box, row: placed.length > 0 ? mean(placed) : (rows - 1) / 2 };
+    });
+    wishes.sort((a, b) => a.row - b.row);
+    for (let start = 0; start < wishes.length; start += rows) {
+      const column = wishes.slice(start, start + rows);
+      const wanted = Math.round(mean(column.map(({ row }, index) => row - index)));
+      const first = start > 0 ? 0 : Math.max(0, Math.min(wanted, rows - column.length));
+      for (const [index, { box }] of column.entries())
+        cells.set(box.id, { column: columns.length, row: first + index });
+      columns.push(column.map(({ box }) => box));
+    }
+  }
+  // The arrows from one box share a lane, like the branches of a tree.
+  const sources = Array.from({ length: rows + 1 }, (): string[] => []);
+  const routes = arrows.map((arrow): Route => {
+    const [from, to] = [cells.get(arrow.from)!, cells.get(arrow.to)!];
+    if (Math.abs(from.column - to.column) === 1) return { arrow, from, to };
+    const isOuter = to.row === rows - 1 && [from, to].some(({ column }) => columns[column]![0]!.role !== 'member');
+    const channel = isOuter ? rows : to.row;
+    if (!sources[channel]!.includes(arrow.from)) sources[channel]!.push(arrow.from);
+    return { arrow, from, to, lane: { channel, index: sources[channel]!.indexOf(arrow.from) } };
+  });
+  return { columns, rows, cells, routes, lanes: sources.map(({ length }) => length) };
+}
+
+const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;

@@ -1,0 +1,80 @@
+/**
+ * Sorts the boxes of a group into layers. Boxes with the same role and networks form a zone, and the order of the zones keeps
+ * networks in one piece and arrows short. Within a zone, a box comes after those that call it. No arrow stays within a layer.
+ */
+import { groupBy } from '../../../../lib/group-by.ts';
+import type { GraphArrow, GraphBox, GraphGroup } from './types.ts';
+
+export type Layer = readonly GraphBox[];
+type Zone = readonly GraphBox[];
+
+/** More zones keep their initial order, because the search is cubic. */
+const MOST_ZONES_SEARCHED = 12;
+const SPLIT_NETWORK_COST = 1000;
+
+export function layersOf({ boxes, arrows }: GraphGroup, hasAreas: boolean): Layer[] {
+  const drawn = boxes.filter(({ role }) => hasAreas || role !== 'vacancy');
+  const zones = [...groupBy(drawn, ({ role, networks }) => `${role} ${hasAreas && networks.toSorted()}`).values()];
+  return ordered(zones, arrows).flatMap((zone, index, all) => layersIn(zone, all[index - 1] ?? [], arrows));
+}
+
+/** Moves one zone of members at a time, for as long as that lowers the cost. */
+function ordered(zones: readonly Zone[], arrows: readonly GraphArrow[]): Zone[] {
+  const withRole = (role: GraphBox['role']): Zone[] => zones.filter(([first]) => first!.role === role);
+  const [before, after] = [withRole('caller'), [...withRole('outsider'), ...withRole('vacancy')]];
+  let best = withRole('member');
+  const [leading] = best;
+  // Of two mirror images, the one that begins with the first box wins.
+  const costOf = (order: readonly Zone[]): number =>
+    orderCost([...before, ...order, ...after], arrows) + order.indexOf(leading!) / 100;
+  let bestCost = costOf(best);
+  for (let improved = best.length <= MOST_ZONES_SEARCHED; improved; ) {
+    improved = false;
+    const moves = best.flatMap((zone, from) => best.map((_, to) => best.toSpliced(from, 1).toSpliced(to, 0, zone)));
+    for (const order of [best.toReversed(), ...moves]) {
+      const cost = costOf(order);
+      if (cost < bestCost) [best, bestCost, improved] = [order, cost, true];
+    }
+  }
+  return [...before, ...best, ...after];
+}
+
+function orderCost(zones: readonly Zone[], arrows: readonly GraphArrow[]): number {
+  const position = new Map(zones.flatMap((zone, index) => zone.map(({ id }) => [id, index] as const)));
+  let cost = 0;
+  for (const [index, [first]] of zones.entries()) {
+    const before = zones[index - 1]?.[0]?.networks ?? [];
+    cost += SPLIT_NETWORK_COST * first!.networks.filter((network) => !before.includes(network)).length;
+  }
+  for (const { from, to } of arrows) cost += Math.abs(position.get(from)! - position.get(to)!);
+  return cost;
+}
+
+/** The boxes that the previous zone calls come first, and those without an arrow in their own zone last. */
+function layersIn(zone: Zone, previous: Zone, arrows: readonly GraphArrow[]): Layer[] {
+  const pairs = new Set(arrows.map(({ from, to }) => `${from}>${to}`));
+  const calls = (from: GraphBox, to: GraphBox): boolean => pairs.has(`${from.id}>${to.id}`);
+  const areLinked = (a: GraphBox, b: GraphBox): boolean => calls(a, b) || calls(b, a);
+  const seen = new Set<GraphBox>();
+  // A depth-first search finishes every box after those that it calls, except in a cycle.
+  const finished = (box: GraphBox): GraphBox[] => {
+    if (seen.has(box)) return [];
+    seen.add(box);
+    return [
+      ...zone
+        .filter((other) => calls(box, other))
+        .toReversed()
+        .flatMap(finished),
+      box,
+    ];
+  };
+  const inCallOrder = (starts: Zone): GraphBox[] => starts.toReversed().flatMap(finished).reverse();
+  const entries = zone.filter((box) => previous.some((other) => calls(other, box)));
+  const linked = zone.filter((box) => zone.some((other) => areLinked(box, other)));
+  const layers: GraphBox[][] = [];
+  for (const box of [...inCallOrder(entries), ...inCallOrder(linked)]) {
+    const depth = layers.findLastIndex((layer) => layer.some((other) => areLinked(box, other))) + 1;
+    layers[depth] = [...(layers[depth] ?? []), box];
+  }
+  return [...layers, zone.filter((box) => !seen.has(box))].filter(({ length }) => length > 0);
+}

@@ -1,0 +1,145 @@
+/**
+ * Gives sizes to a grid's columns, rows and areas. It works as if the columns ran from left to right, along `u`, with the rows
+ * along `v`. A grid that runs downwards swaps the two when it is drawn.
+ */
+import type { Size } from '../../canvas/element-size.ts';
+import type { Grid } from './grid.ts';
+import { HEAD_ROOM, LABEL_HEIGHT } from './metrics.ts';
+import { networkRuns, type Run } from './network-runs.ts';
+import type { GraphBox, GraphGroup, Style } from './types.ts';
+
+export type Span = readonly [start: number, end: number];
+/** A least and a greatest length. */
+type Range = readonly [number, number];
+
+export interface MeasuredGrid extends Size {
+  readonly grid: Grid;
+  readonly columns: readonly Span[];
+  readonly rows: readonly Span[];
+  /** The first lane of each channel. */
+  readonly channels: readonly number[];
+  /** `named` is the column at which the network's name stands. */
+  readonly areas: readonly (Run & { readonly u: Span; readonly v: Span; readonly named: number })[];
+}
+
+export const LANE_PITCH = 10;
+/** The widths up to which boxes and gutters grow. A wide box has room for three files of tasks. */
+const WIDEST = { wide: 370, member: 210, other: 140, gutter: 150 } as const;
+/** A gutter of this width holds a usual label, so a new arrow in it moves nothing. */
+const USUAL_GUTTER = 58;
+/** An arrow changes its row within this length. */
+const BEND = 22;
+/** Between the edges of two areas that would otherwise coincide. */
+const INSET = 5;
+
+/** A box without tasks needs no more height, unless it has to match the others in its row. */
+const PLAIN_HEIGHT = 92;
+
+export const heightOf = (
+  { role, hasVolume }: GraphBox,
+  { metrics: { boxHeight, volumeHeight }, isDown }: Style,
+): number =>
+  isDown && role !== 'member' ? Math.min(boxHeight, PLAIN_HEIGHT) : boxHeight + (hasVolume ? volumeHeight : 0);
+
+export function measureGrid(group: GraphGroup, grid: Grid, style: Style, room: Size): MeasuredGrid {
+  const { metrics, hasAreas, isDown } = style;
+  const { padding } = metrics;
+  const runs = hasAreas ? networkRuns(grid.columns) : [];
+  const deepest = Math.max(0, ...runs.map(({ level }) => level));
+  const ownColumn = ({ first, last }: Run): number =>
+    grid.columns.findIndex(([box], column) => first <= column && column <= last && box!.networks.length === 1);
+  const named = (run: Run): number => (isDown ? run.first : Math.max(run.first, ownColumn(run)));
+  // Names share one line if each area has a column to itself. Otherwise every level gets a line.
+  const step = isDown || runs.every((run) => ownColumn(run) >= 0) ? INSET : LABEL_HEIGHT;
+  const margin = (run: Run, side: 'first' | 'last'): number => {
+    const inner = runs.filter((other) => other[side] === run[side] && other.level > run.level).length;
+    return isDown && side === 'first' ? LABEL_HEIGHT * (inner + 1) : padding + INSET * inner;
+  };
+  const edges = (side: 'first' | 'last', column: number): number =>
+    Math.max(0, ...runs.filter((run) => run[side] === column).map((run) => margin(run, side)));
+
+  const widest = isDown || metrics.density === 'large' ? WIDEST.wide : WIDEST.member;
+  const widths = (boxes: readonly GraphBox[], names: readonly Run[]): Range => {
+    const forBoxes = boxes.map(({ width, marksWidth = 0 }) => width + (hasAreas ? 0 : marksWidth));
+    const forNames = names.map(({ network }) => group.networkWidths[network]! + 4);
+    const least = Math.max(metrics.boxWidth, ...forBoxes, ...forNames);
+    return [least, Math.max(least, boxes.some(({ role }) => role === 'member') ? widest : WIDEST.other)];
+  };
+  const heights = (boxes: readonly GraphBox[]): Range => fixed(Math.max(...boxes.map((box) => heightOf(box, style))));
+  const gutter = (before: number): Range => {
+    const crossing = grid.routes.filter(({ from, to, lane }) =>
+      lane
+        ? from.row !== to.row && before === from.column - Number(to.column < from.column)
+        : before === Math.min(from.column, to.column),
+    );
+    const forAreas = edges('last', before) + edges('first', before + 1);
+    const forArrows = crossing.map(({ arrow, from, to }) => {
+      const straight = isDown ? LABEL_HEIGHT + 4 : arrow.labelWidth + Math.max(HEAD_ROOM, forAreas + 2);
+      return straight + (from.row === to.row ? 0 : BEND);
+    });
+    const isOpen = grid.routes.length > 0 && (hasAreas || crossing.length > 0);
+    const least = Math.max(forAreas + 8, isOpen && !isDown ? USUAL_GUTTER : 0, ...forArrows);
+    return [least, Math.max(least, !isOpen ? 0 : isDown ? USUAL_GUTTER : WIDEST.gutter)];
+  };
+  const lastColumn = grid.columns.length - 1;
+  const along = grid.columns.flatMap((boxes, column) => [
+    isDown
+      ? heights(boxes)
+      : widths(
+          boxes,
+          runs.filter((run) => named(run) === column),
+        ),
+    column < lastColumn ? gutter(column) : fixed(edges('last', column)),
+  ]);
+  const columns = spread(edges('first', 0), along, isDown ? room.height : room.width);
+
+  // A label stands beside the piece of an arrow that leads from its lane to its target.
+  const toLane = HEAD_ROOM + (isDown ? 2 * LABEL_HEIGHT : LABEL_HEIGHT - 6);
+  const forLanes = (channel: number): number => grid.lanes[channel]! && toLane + grid.lanes[channel]! * LANE_PITCH;
+  const forAreas = runs.length > 0 ? padding + deepest * INSET : 0;
+  const across = Array.from({ length: grid.rows }, (_, row) => {
+    const boxes = grid.columns.flat().filter(({ id }) => grid.cells.get(id)!.row === row);
+    const gap = row < grid.rows - 1 ? Math.max(padding, forLanes(row)) : forLanes(row) + forAreas;
+    return [isDown ? widths(boxes, row === 0 ? runs : []) : heights(boxes), fixed(gap)];
+  });
+  const top = isDown || runs.length === 0 ? forAreas : LABEL_HEIGHT + Math.max(0, padding - 6) + deepest * step;
+  const outer = Math.max(
+    forLanes(grid.rows) - forAreas,
+    grid.lanes[grid.rows]! && (grid.lanes[grid.rows]! + 1) * LANE_PITCH,
+  );
+  const rows = spread(top, across.flat(), room.width - outer);
+  const outerLanes = rows.end + outer - grid.lanes[grid.rows]! * LANE_PITCH;
+  return {
+    grid,
+    width: isDown ? rows.end + outer : columns.end,
+    height: isDown ? columns.end : rows.end + outer,
+    columns: columns.spans,
+    rows: rows.spans,
+    channels: [...rows.spans.map(([, end]) => end + toLane), outerLanes],
+    areas: runs.map((run) => ({
+      ...run,
+      named: named(run),
+      u: [columns.spans[run.first]![0] - margin(run, 'first'), columns.spans[run.last]![1] + margin(run, 'last')],
+      v: [run.level * step, rows.end - run.level * INSET],
+    })),
+  };
+}
+
+const fixed = (length: number): Range => [length, length];
+
+/** `ranges` are tracks, each followed by a gap. They grow to fill `available`; the tracks get most of it, as they hold the text. */
+function spread(start: number, ranges: readonly Range[], available: number): { spans: Span[]; end: number } {
+  const growth = (parity: number): number =>
+    ranges.reduce((sum, [least, most], index) => sum + (index % 2 === parity ? most - least : 0), 0);
+  const slack = Math.max(0, available - ranges.reduce((sum, [least]) => sum + least, start));
+  const forTracks = Math.min(0.85 * slack, growth(0));
+  const shares = [forTracks, slack - forTracks].map((extra, parity) => Math.min(1, extra / (growth(parity) || 1)));
+  const spans: Span[] = [];
+  let end = start;
+  for (const [index, [least, most]] of ranges.entries()) {
+    const length = Math.floor(least + shares[index % 2]! * (most - least));
+    if (index % 2 === 0) spans.push([end, end + length]);
+    end += length;
+  }
+  return { spans, end };
+}
