@@ -23,7 +23,7 @@ function areasAround(swarm: SwarmPage, service: string): Promise<string[]> {
   });
 }
 
-const services = (swarm: SwarmPage): Locator => view(swarm).locator('[data-ref^="service:"]');
+const services = (swarm: SwarmPage): Locator => view(swarm).locator('button[data-ref^="service:"]');
 
 const packet = (swarm: SwarmPage): Locator => view(swarm).locator('[data-followed-packet]');
 const activeServices = (swarm: SwarmPage): Locator =>

@@ -110,21 +110,14 @@ function optionsOf(group: GraphGroup, style: Style, room: Size): GroupOption[] {
 }
 
 function placeGroup(group: GraphGroup, { measured, header, top }: GroupOption, style: Style, rect: Box): PlacedGroup {
-  const { boxes, networks: areas, lines } = drawGrid(group, measured, style, { x: 0, y: top });
+  const drawn = drawGrid(group, measured, style, { x: 0, y: top });
   const title = group.titleWidth > 0 ? header[0] : undefined;
   const legend = header.slice(title ? 1 : 0);
   const networks = style.hasAreas
-    ? areas
+    ? drawn.networks
     : Object.keys(group.networkWidths).map((network, index) => ({ network, label: legend[index]! }));
-  const obstacles = [...header, ...boxes.map((box) => box.rect), ...networks.map(({ label }) => label)];
-  const arrows = labelArrows(
-    group.arrows,
-    lines,
-    obstacles,
-    areas.map(({ area }) => area!),
-    { ...rect, x: 0, y: 0 },
-  );
-  return { ...rect, id: group.id, title, boxes, networks, arrows };
+  const arrows = labelArrows(group.arrows, drawn, header, { ...rect, x: 0, y: 0 });
+  return { ...rect, id: group.id, title, boxes: drawn.boxes, networks, arrows };
 }
 
 /** Sets items side by side, and begins a new line where one would reach beyond `available`. */

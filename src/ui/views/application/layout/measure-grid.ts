@@ -24,7 +24,7 @@ export interface MeasuredGrid extends Size {
 
 export const LANE_PITCH = 10;
 /** The widths up to which boxes and gutters grow. A wide box has room for three files of tasks. */
-const WIDEST = { wide: 370, member: 210, other: 140, gutter: 150 } as const;
+const WIDEST = { wide: 370, member: 210, other: 140, rowGap: 14, gutter: 150 } as const;
 /** A gutter of this width holds a usual label, so a new arrow in it moves nothing. */
 const USUAL_GUTTER = 58;
 /** An arrow changes its row within this length. */
@@ -63,9 +63,9 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: Style, room: S
     const forBoxes = boxes.map(({ width, marksWidth = 0 }) => width + (hasAreas ? 0 : marksWidth));
     const forNames = names.map(({ network }) => group.networkWidths[network]! + 4);
     const least = Math.max(metrics.boxWidth, ...forBoxes, ...forNames);
-    return [least, Math.max(least, boxes.some(({ role }) => role === 'member') ? widest : WIDEST.other)];
+    return rangeOf(least, boxes.some(({ role }) => role === 'member') ? widest : WIDEST.other);
   };
-  const heights = (boxes: readonly GraphBox[]): Range => fixed(Math.max(...boxes.map((box) => heightOf(box, style))));
+  const heights = (boxes: readonly GraphBox[]): Range => rangeOf(Math.max(...boxes.map((box) => heightOf(box, style))));
   const gutter = (before: number): Range => {
     const crossing = grid.routes.filter(({ from, to, lane }) =>
       lane
@@ -79,17 +79,13 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: Style, room: S
     });
     const isOpen = grid.routes.length > 0 && (hasAreas || crossing.length > 0);
     const least = Math.max(forAreas + 8, isOpen && !isDown ? USUAL_GUTTER : 0, ...forArrows);
-    return [least, Math.max(least, !isOpen ? 0 : isDown ? USUAL_GUTTER : WIDEST.gutter)];
+    return rangeOf(least, !isOpen ? 0 : isDown ? USUAL_GUTTER : WIDEST.gutter);
   };
-  const lastColumn = grid.columns.length - 1;
+  const [lastColumn, lastRow] = [grid.columns.length - 1, grid.rows - 1];
+  const namedAt = (column: number): Run[] => runs.filter((run) => named(run) === column);
   const along = grid.columns.flatMap((boxes, column) => [
-    isDown
-      ? heights(boxes)
-      : widths(
-          boxes,
-          runs.filter((run) => named(run) === column),
-        ),
-    column < lastColumn ? gutter(column) : fixed(edges('last', column)),
+    isDown ? heights(boxes) : widths(boxes, namedAt(column)),
+    column < lastColumn ? gutter(column) : rangeOf(edges('last', column)),
   ]);
   const columns = spread(edges('first', 0), along, isDown ? room.height : room.width);
 
@@ -99,15 +95,15 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: Style, room: S
   const forAreas = runs.length > 0 ? padding + deepest * INSET : 0;
   const across = Array.from({ length: grid.rows }, (_, row) => {
     const boxes = grid.columns.flat().filter(({ id }) => grid.cells.get(id)!.row === row);
-    const gap = row < grid.rows - 1 ? Math.max(padding, forLanes(row)) : forLanes(row) + forAreas;
-    return [isDown ? widths(boxes, row === 0 ? runs : []) : heights(boxes), fixed(gap)];
+    const gap = row < lastRow ? rangeOf(forLanes(row) || padding, WIDEST.rowGap) : rangeOf(forLanes(row) + forAreas);
+    return [isDown ? widths(boxes, row === 0 ? runs : []) : heights(boxes), gap];
   });
   const top = isDown || runs.length === 0 ? forAreas : LABEL_HEIGHT + Math.max(0, padding - 6) + deepest * step;
   const outer = Math.max(
     forLanes(grid.rows) - forAreas,
     grid.lanes[grid.rows]! && (grid.lanes[grid.rows]! + 1) * LANE_PITCH,
   );
-  const rows = spread(top, across.flat(), room.width - outer);
+  const rows = spread(top, across.flat(), (isDown ? room.width : room.height) - outer);
   const outerLanes = rows.end + outer - grid.lanes[grid.rows]! * LANE_PITCH;
   return {
     grid,
@@ -125,7 +121,7 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: Style, room: S
   };
 }
 
-const fixed = (length: number): Range => [length, length];
+const rangeOf = (least: number, most = least): Range => [least, Math.max(least, most)];
 
 /** `ranges` are tracks, each followed by a gap. They grow to fill `available`; the tracks get most of it, as they hold the text. */
 function spread(start: number, ranges: readonly Range[], available: number): { spans: Span[]; end: number } {
