@@ -93,7 +93,7 @@ test('a task that is replaced twice names the node that it left last @long', asy
     await swarm.run('node1', `docker node update --availability drain ${host}`);
     await swarm.advance(20);
   }
-  await expect(swarm.stage).toContainText(new RegExp(`replaces the \\w+ on ${host}`));
+  await expect(swarm.stage).toContainText(new RegExp(`replaced the \\w+ on ${host}`));
 });
 
 test('the arrows reach every decision of a joint story @long', async ({ swarm }) => {

@@ -67,7 +67,7 @@ function Panels(): JSX.Element {
     <div
       ref={root}
       data-view="raft"
-      className={`flex min-h-0 flex-1 flex-col overflow-y-auto bg-stage ${hasStrip ? 'mb-9 phone:mb-28' : ''}`}
+      className={`flex min-h-0 flex-1 flex-col overflow-y-auto bg-stage ${hasStrip ? 'mb-9 phone:mb-32' : ''}`}
     >
       {managers.length === 0 ? (
         <div className="grid size-full place-content-center gap-2 px-6 text-center">

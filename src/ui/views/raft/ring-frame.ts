@@ -14,7 +14,7 @@ import { BALLOT, BALLOT_SIGNS, messageColors } from './labels.ts';
 import { messageTitle } from './message-text.ts';
 import type { RingLayout } from './ring-layout.ts';
 import { pointOnLink } from './ring-layout.ts';
-import { centredOn, ringBounds, ringObstacles } from './ring-places.ts';
+import { centredOn, ringBounds, ringObstacles, TAG_WIDTH } from './ring-places.ts';
 
 export interface RingSetting {
   centers: ReadonlyMap<string, Point>;
@@ -46,7 +46,7 @@ export function ringFrame(ring: RingSetting, moment: Moment): MarkFrame {
   const labels = placeLabels(
     // A message that will arrive gets its label before one that is lost does.
     shown.map(({ mark, line }) => ({ priority: mark.isLost ? 0 : 1, places: placesOf(mark, line, ring, moment) })),
-    [...ringObstacles(ring.layout), ...ring.bubbles],
+    [...ringObstacles(ring.layout, TAG_WIDTH.widest), ...ring.bubbles],
     ringBounds(ring.layout),
   );
   for (const [index, { mark, line }] of shown.entries()) {

@@ -19,13 +19,16 @@ const RIM = 5;
 /** A disc counts as the boxes that have their corners at these angles. */
 const CORNERS = [1, 3, 5, 7].map((part) => (part * Math.PI) / 16);
 
-export function ringObstacles({ positions, radius }: RingLayout): Box[] {
+/** A tag usually names a vote or a condition. With a bad link and a count of votes, it is at its widest. */
+export const TAG_WIDTH = { usual: 88, widest: 176 };
+
+export function ringObstacles({ positions, radius }: RingLayout, tagWidth = TAG_WIDTH.usual): Box[] {
   const diameter = 2 * (radius - RIM);
   return positions.flatMap(({ button, center }) => [
     button,
     ...CORNERS.map((angle) => centredOn(center, { w: diameter * Math.cos(angle), h: diameter * Math.sin(angle) })),
     // A manager has a badge on its upper rim, and its time left on the lower one.
-    { x: center.x - 44, y: center.y - radius - 6, w: 88, h: 18 },
+    { x: center.x - tagWidth / 2, y: center.y - radius - 6, w: tagWidth, h: 18 },
     timerLabelOf(center, radius),
   ]);
 }

@@ -18,9 +18,10 @@ interface Props {
 }
 
 export function Partition({ layout, taken, measure }: Props): JSX.Element {
-  const { isSideways, model, width, height } = layout;
+  const { isSideways, model, footnote, width, height } = layout;
   const titles = shoresOf(layout).map(({ island, box, title }) => {
-    const line = isSideways ? { ...title, y: title.y + 3 } : { ...box, y: box.y + box.h + 1 };
+    const y = model.zones.length > 0 && footnote ? footnote.y + 3 : box.y + box.h + 1;
+    const line = isSideways ? { ...title, y: title.y + 3 } : { ...box, y };
     const places = model.islands[island]!.titles.map((text) => ({ text, w: measure(text, SMALL_TYPE, 600) }))
       .filter(({ w }) => w <= line.w)
       .flatMap((words) =>

@@ -8,6 +8,7 @@ import { useDrawings } from '../../state/drawings.ts';
 import type { Box } from '../../state/geometry.ts';
 import { clipped, rulerOf } from '../canvas/fit-words.ts';
 import { boxStyle } from '../canvas/geometry.ts';
+import { within } from '../canvas/labels/place-labels.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import CutStrip from '../canvas/tools/cut-strip.tsx';
 import { type Columns, shoresOf } from '../parts/columns/areas.ts';
@@ -30,6 +31,7 @@ import type { Following } from './use-subject.ts';
 /** An excerpt has as many nodes as are easy to read: each gets this width, or this height on its side. */
 const EXCERPT = { column: 170, row: 80, least: 3 } as const;
 const LABEL_PADDING = 10;
+const ARROW_INSET = 12;
 
 interface Props {
   snapshot: Snapshot;
@@ -110,7 +112,7 @@ export function Picture({ snapshot, shown, following, stage, corner }: Props): J
 function labelPlace(layout: Columns, usual: Box, target: Card | undefined): { label: Box; hasArrow: boolean } {
   const side = shoresOf(layout).find(({ island }, index) => index > 0 && island === target?.node.island);
   if (!side || !target) return { label: usual, hasArrow: true };
-  const label = { ...usual, x: side.box.x + 4, y: usual.h + 2 };
+  const label = within({ ...usual, x: target.box.x + target.head.badge.x - ARROW_INSET, y: usual.h + 2 }, side.box);
   const fits = !layout.isSideways && label.w < side.box.w && target.box.y >= 3 * usual.h;
   return { label: fits ? label : usual, hasArrow: fits };
 }
@@ -124,7 +126,7 @@ function arrowPath(frame: Frame, label: Box, { box, head: { badge } }: Card): st
     return `${point.x} ${point.y}`;
   };
   const start = label.y + label.h;
-  const [from, turn] = [label.x + top.w / 2 + 12, Math.min(y - 8, (start + y) / 2)];
+  const [from, turn] = [label.x + top.w / 2 + ARROW_INSET, Math.min(y - 8, (start + y) / 2)];
   const way = frame.isSideways ? `M${label.x + 8} ${start}V${x}` : `M${from} ${Math.min(start, turn)}V${turn}H${x}`;
   return `${way}L${at(x, y)}M${at(x - 5, y - 6)}L${at(x, y)}L${at(x + 5, y - 6)}`;
 }

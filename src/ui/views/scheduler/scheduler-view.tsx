@@ -68,7 +68,7 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
       aria-label={t`Scheduling decision`}
       data-view="scheduler"
       data-compact={isCompact || undefined}
-      className={`relative flex h-full flex-col bg-stage ${hasStrip ? 'pb-10 phone:pb-28' : ''}`}
+      className={`relative flex h-full flex-col bg-stage ${hasStrip ? 'pb-10 phone:pb-32' : ''}`}
     >
       <div
         ref={controls}
