@@ -53,7 +53,7 @@ export function Balancer({ balancer, box, isPassed, measure }: Props): JSX.Eleme
       );
   const address = addressText(balancer);
   const title = t`Load balancer`;
-  const titles = balancer.ports.length > 0 ? [`${title} ${address}`, title, address] : [address, title];
+  const titles = balancer.ports.length > 0 ? [`${title} ${address}`, title, t`Balancer`] : [address, title];
   return (
     <section
       aria-label={t`Load balancer for ${service} on ${node}`}

@@ -15,6 +15,7 @@ import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
 import { isLessonFigure } from '../../state/is-lesson-figure.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
+import { useCutStripHeight } from '../canvas/tools/cut-strip.tsx';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { type StageSplit, useStage } from '../parts/columns/use-stage.ts';
 import { ExampleBar } from './example-bar.tsx';
@@ -52,6 +53,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const heading = <Heading {...{ snapshot, subject, canSend }} namesPacket={depth !== 'route'} />;
   const controls = { snapshot, subject, canSend, stage, machines: shown.machines };
   const onPhone = useIsPhone() && !isLessonFigure && <RequestControls {...controls} />;
+  const stripHeight = useCutStripHeight();
   const isCompact = isCompactView(stage) && stage.width >= NARROW;
   return (
     <section
@@ -66,6 +68,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         id="network-depth"
         role="tabpanel"
         aria-labelledby={`network-depth-tab-${depth}`}
+        style={{ marginBottom: depth === 'route' ? 0 : stripHeight }}
         className={`flex min-h-0 flex-1 ${depth === 'route' ? '' : 'flex-col overflow-x-hidden overflow-y-auto'}`}
       >
         {depth === 'route' ? (

@@ -5,8 +5,6 @@ import { useCanFault } from '../../actions/quick-actions.ts';
 import type { Box } from '../../state/geometry.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { useMeasure } from '../canvas/measure.ts';
-import CutStrip from '../canvas/tools/cut-strip.tsx';
-import { shoresOf } from '../parts/columns/areas.ts';
 import { Walls } from '../parts/columns/islands.tsx';
 import { Partition } from '../parts/columns/partition.tsx';
 import { PendingTray } from '../parts/columns/pending-tray.tsx';
@@ -101,8 +99,6 @@ export function Picture({ snapshot, layout, subject, zoom, canSend }: Props): JS
         )),
       )}
       {tray && <PendingTray tray={tray} subject={[]} />}
-      {/* A filter or an excerpt can leave a single side, and so no wall to tell of the partition. */}
-      {shoresOf(layout).length === 1 && <CutStrip />}
       <FollowedRequest layout={layout} obstacles={writtenBoxes(layout)} atRest={drawn} />
     </div>
   );

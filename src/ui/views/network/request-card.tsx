@@ -1,6 +1,6 @@
 /** Fills the sidebar: the request with the steps that the picture numbers, and the client at the start of its line. */
 import { t } from '@lingui/core/macro';
-import { Laptop } from 'lucide-react';
+import { Laptop, X } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
 import { targetName } from '../../../diagnosis/requests/names.ts';
 import type { RequestStep } from '../../../protocol/request-story.ts';
@@ -8,7 +8,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../state/followed.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { endNotes } from '../canvas/request/route-text.ts';
-import { chapterLabels, packetLabel } from '../canvas/request/step-labels.ts';
+import { chapterLabels, packetLabel, placeName } from '../canvas/request/step-labels.ts';
 import { hasNumber } from '../canvas/request/story-marks.ts';
 import { dnsRecords } from './scene.ts';
 import type { Subject } from './subject.ts';
@@ -66,11 +66,12 @@ function Step(props: {
   const { followed, note, hasDetails, snapshot } = props;
   const { step, index } = followed;
   const { content, tunnel } = packetLabel(followed, snapshot);
-  const details = [step.kind === 'lookup' || step.kind === 'drop' ? content.replace('✕ ', '') : tunnel, note];
+  const means = step.kind === 'balance' ? placeName(step.way.at(-1)!, snapshot) : tunnel;
+  const details = [step.kind === 'lookup' || step.kind === 'drop' ? content.replace('✕ ', '') : means, note];
   return (
     <li className="flex gap-1.5">
       <span data-step-number={step.kind} className="static! flex-none translate-none! self-start">
-        {index + 1}
+        {step.kind === 'drop' ? <X aria-hidden="true" strokeWidth={3.5} /> : index + 1}
       </span>
       <span className="grid pt-0.5 text-t2">
         <b className="text-t1">{chapterLabels(step, snapshot)[0]}</b>

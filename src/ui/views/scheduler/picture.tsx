@@ -8,8 +8,8 @@ import { useDrawings } from '../../state/drawings.ts';
 import type { Box } from '../../state/geometry.ts';
 import { clipped, rulerOf } from '../canvas/fit-words.ts';
 import { boxStyle } from '../canvas/geometry.ts';
+import { within } from '../canvas/labels/place-labels.ts';
 import { useMeasure } from '../canvas/measure.ts';
-import CutStrip from '../canvas/tools/cut-strip.tsx';
 import { type Columns, shoresOf } from '../parts/columns/areas.ts';
 import { excerptSize, fittingFrame } from '../parts/columns/excerpt.ts';
 import { type Frame, frameOf, turned } from '../parts/columns/frame.ts';
@@ -28,6 +28,7 @@ import { SchedulerCard } from './scheduler-card.tsx';
 import type { Following } from './use-subject.ts';
 
 const LABEL_PADDING = 10;
+const ARROW_INSET = 12;
 
 interface Props {
   snapshot: Snapshot;
@@ -88,8 +89,6 @@ export function Picture({ snapshot, shown, following, stage, corner }: Props): J
       {cards.map((card) => (
         <SchedulerCard key={card.node.name} card={card} scene={scene} canKill={canKill} />
       ))}
-      {/* A filter or an excerpt can leave a single side, and so no wall to tell of the partition. */}
-      {shoresOf(layout).length === 1 && <CutStrip />}
       {hidden > 0 && (
         <p className="absolute inset-x-0 bottom-1 text-center text-t2">
           {plural(hidden, { one: '# more node is not shown.', other: '# more nodes are not shown.' })}
@@ -103,7 +102,7 @@ export function Picture({ snapshot, shown, following, stage, corner }: Props): J
 function labelPlace(layout: Columns, usual: Box, target: Card | undefined): { label: Box; hasArrow: boolean } {
   const side = shoresOf(layout).find(({ island }, index) => index > 0 && island === target?.node.island);
   if (!side || !target) return { label: usual, hasArrow: true };
-  const label = { ...usual, x: side.box.x + 4, y: usual.h + 2 };
+  const label = within({ ...usual, x: target.box.x + target.head.badge.x - ARROW_INSET, y: usual.h + 2 }, side.box);
   const fits = !layout.isSideways && label.w < side.box.w && target.box.y >= 3 * usual.h;
   return { label: fits ? label : usual, hasArrow: fits };
 }
@@ -117,7 +116,7 @@ function arrowPath(frame: Frame, label: Box, { box, head: { badge } }: Card): st
     return `${point.x} ${point.y}`;
   };
   const start = label.y + label.h;
-  const [from, turn] = [label.x + top.w / 2 + 12, Math.min(y - 8, (start + y) / 2)];
+  const [from, turn] = [label.x + top.w / 2 + ARROW_INSET, Math.min(y - 8, (start + y) / 2)];
   const way = frame.isSideways ? `M${label.x + 8} ${start}V${x}` : `M${from} ${Math.min(start, turn)}V${turn}H${x}`;
   return `${way}L${at(x, y)}M${at(x - 5, y - 6)}L${at(x, y)}L${at(x + 5, y - 6)}`;
 }

@@ -13,7 +13,7 @@ import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
 import { useFailingServices } from '../canvas/failing-services.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
-import CutStrip, { useHasUndrawnCuts } from '../canvas/tools/cut-strip.tsx';
+import { useCutStripHeight } from '../canvas/tools/cut-strip.tsx';
 import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
 import { useStage } from '../parts/columns/use-stage.ts';
 import { DecisionArrows } from './decision-arrows.tsx';
@@ -54,7 +54,7 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
     ? (withId(following.serviceId) ?? withId(placement?.serviceId) ?? withId(failing) ?? services[0])
     : withId(placement?.serviceId);
   // The page leaves a partition to this view, whose details have no picture of it.
-  const hasStrip = !useHasUndrawnCuts() && hasDetails && Boolean(snapshot.links?.length);
+  const stripHeight = useCutStripHeight();
   const isWide = stage.width >= TWO_COLUMNS;
   const isCompact = isWide && isCompactView(stage);
   const right = snapshot.checks?.some(({ state }) => state === 'broken') ? CORNER.besideTools : CORNER.usual;
@@ -68,7 +68,8 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
       aria-label={t`Scheduling decision`}
       data-view="scheduler"
       data-compact={isCompact || undefined}
-      className={`relative flex h-full flex-col bg-stage ${hasStrip ? 'pb-10 phone:pb-28' : ''}`}
+      className="relative flex h-full flex-col bg-stage"
+      style={{ paddingBottom: hasDetails ? stripHeight : 0 }}
     >
       <div
         ref={controls}
@@ -147,7 +148,6 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
           </div>
         </div>
       )}
-      {hasStrip && <CutStrip />}
     </section>
   );
 }

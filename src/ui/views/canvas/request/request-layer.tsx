@@ -75,8 +75,7 @@ export default function RequestLayer(props: Props): JSX.Element {
       </svg>
       {trail.map(({ number, numberAt: { x, y }, step }) => (
         <span key={number} data-step-number={step.kind} data-earlier={isEarlier(number)} style={{ left: x, top: y }}>
-          {number}
-          {step.kind === 'drop' && <X role="img" aria-label={dropText(number)} strokeWidth={3.5} />}
+          {step.kind === 'drop' ? <X role="img" aria-label={dropText(number)} strokeWidth={3.5} /> : number}
         </span>
       ))}
       {line.length > 0 && <Packet key={index} {...props} line={line} obstacles={[...obstacles, ...numbers]} />}

@@ -7,8 +7,7 @@ import { carryOut } from '../../../actions/effects.ts';
 import { restoreEffects } from '../../../actions/link-effects.ts';
 import { Button } from '../../../components/button.tsx';
 import { useIsPhone } from '../../../state/breakpoints.ts';
-import { useCluster, type ViewId } from '../../../state/cluster-store.ts';
-import { useTools } from '../../../state/tools.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { useElementSize } from '../element-size.ts';
 import { cutsOf } from './cuts.ts';
 import { TaggedLine } from './node-tags.tsx';
@@ -18,21 +17,17 @@ import { namesText } from './partitions.ts';
 /** Further entries are only counted. */
 export const MAX_ENTRIES = 4;
 
-const ON_COLUMNS: readonly ViewId[] = ['cluster', 'orchestration'];
-
 export function restoreLinks(): void {
   const { snapshot } = useCluster.getState();
   if (snapshot) carryOut(restoreEffects(snapshot));
 }
 
-/** The views with columns draw a partition themselves, as islands. */
+/** Returns true while a picture draws the walls of a partition, which then needs no strip. */
+export const useHasWalls = create<boolean>(() => false);
+
 export function useHasUndrawnCuts(): boolean {
-  const isMap = useTools((state) => state.move !== null);
-  return useCluster(
-    ({ snapshot, view }) =>
-      (snapshot?.links?.length ?? 0) > 0 &&
-      (isMap || !ON_COLUMNS.includes(view) || cutsOf(snapshot).partitions.length < 2),
-  );
+  const hasWalls = useHasWalls();
+  return useCluster(({ snapshot }) => (snapshot?.links?.length ?? 0) > 0) && !hasWalls;
 }
 
 /** Returns the height that the strip covers at the bottom of the view, or 0 while it is not shown. */

@@ -1,11 +1,11 @@
 /** A partition: the area of each side with its count of managers, the walls between the sides, and the button that restores the links. */
 import { t } from '@lingui/core/macro';
-import type { JSX } from 'react';
+import { type JSX, useLayoutEffect } from 'react';
 import { Button } from '../../../components/button.tsx';
 import type { Box } from '../../../state/geometry.ts';
 import { boxStyle, pathOf } from '../../canvas/geometry.ts';
 import { jagged } from '../../canvas/jagged.ts';
-import { restoreLinks } from '../../canvas/tools/cut-strip.tsx';
+import { restoreLinks, useHasWalls } from '../../canvas/tools/cut-strip.tsx';
 import { type Columns, shoresOf, wallsOf } from './areas.ts';
 
 interface Props {
@@ -59,10 +59,16 @@ export function Islands({ layout, titles, restore }: Props): JSX.Element | null 
 }
 
 export function Walls({ layout }: { layout: Columns }): JSX.Element {
+  const walls = wallsOf(layout);
+  const hasWalls = walls.length > 0;
+  useLayoutEffect(() => {
+    useHasWalls.setState(hasWalls, true);
+    return () => useHasWalls.setState(false, true);
+  }, [hasWalls]);
   return (
     <path
       data-hint={t`A network partition: no packet crosses this line.`}
-      d={wallsOf(layout).map(jagged).map(pathOf).join('')}
+      d={walls.map(jagged).map(pathOf).join('')}
       stroke="var(--danger)"
       strokeWidth={3}
       strokeLinejoin="round"
