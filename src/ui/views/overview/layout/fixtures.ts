@@ -81,10 +81,10 @@ export function fixturesOf(
   return { fixtures, h };
 }
 
-function missedFixture({ session, notes }: NodeModel, w: number, mayWrap: boolean, ruler: Ruler): Unsized {
+function missedFixture({ session, notes, isDueLater }: NodeModel, w: number, mayWrap: boolean, ruler: Ruler): Unsized {
   const { count, limit } = session!.missed!;
-  const isCounting = !session!.isLater && notes.some(({ countdown }) => countdown === 'down');
-  const counted = session!.isLater ? [] : [t`${count} missed`];
+  const isCounting = !isDueLater && notes.some(({ countdown }) => countdown === 'down');
+  const counted = isDueLater ? [] : [t`${count} missed`];
   const texts = isCounting ? [countdownWith('down', TIME), t`Down in ${TIME}`] : counted;
   const hearts = Math.min(limit, Math.floor(w / HEART));
   const beside = fitting(texts, w - hearts * HEART - 5, ruler);

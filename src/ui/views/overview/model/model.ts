@@ -28,6 +28,8 @@ import { fatalSilence, isDueLater, lostRelay, type Session, sessionOf } from './
 
 export interface NodeModel extends WiredNode {
   session: Session | null;
+  /** Another node will be marked Down first. Several countdowns would compete, unless they are the lesson. */
+  isDueLater: boolean;
   rank: Rank | null;
   holdings: Holdings;
   details: Detail[];
@@ -119,12 +121,12 @@ export function overviewModel(
     const transfer = asked.registry === undefined ? '' : transferOf(machine, snapshot, past());
     const session = sessionOf(machine, column, leader, snapshot);
     if (session && asked['node-heartbeat'] !== undefined) session.missed ??= fatalSilence(name, snapshot, past());
-    // Several countdowns at once would compete, unless they are the lesson.
-    if (session?.missed && asked['node-heartbeat'] === undefined) session.isLater = isDueLater(name, snapshot);
+
     if (session && isSending) session.lostRelay = lostRelay(name, snapshot, recent);
     return {
       ...wiredNode(column, tiles.get(name) ?? [], plan, snapshot),
       session,
+      isDueLater: asked['node-heartbeat'] === undefined && isDueLater(name, snapshot),
       rank: ranks.get(name) ?? null,
       holdings: holdingsOf(machine, snapshot, recent, asked.certificate !== undefined),
       details: [

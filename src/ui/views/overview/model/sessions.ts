@@ -12,8 +12,7 @@ export interface Session {
   state: 'open' | 'seeking' | 'broken';
   /** Present while the leader counts towards marking the node Down, and afterwards if the heartbeats are asked for. */
   missed?: { count: number; limit: number };
-  /** Another node will be marked Down before this one. */
-  isLater?: boolean;
+
   /** The manager whose failure makes the node register again. */
   lostRelay?: string;
 }

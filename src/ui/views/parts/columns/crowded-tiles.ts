@@ -220,7 +220,7 @@ function countForms(counted: Tile[], room: Room): Forms {
   const whole = old ?? withIcon([...withState, name]) ?? brief ?? inTwoLines([[service, figure]]) ?? bare;
   return {
     whole: { ...whole, counted },
-    lean: { ...whole, counted },
+    lean: { ...(old ?? brief ?? whole), counted },
     brief: { ...(brief ?? bare), counted },
     bare: { ...bare, counted },
   };
