@@ -16,7 +16,7 @@ export function nodeProblems(snapshot: Snapshot, machine: MachineView): string[]
 }
 
 /** Returns the problems that are no `NodeCondition`. */
-export function otherProblems(snapshot: Snapshot, machine: MachineView): string[] {
+function otherProblems(snapshot: Snapshot, machine: MachineView): string[] {
   const node = nodeOfMachine(snapshot, machine.name);
   if (!machine.power) return [];
   if (machine.daemon !== 'running') return [machine.daemon === 'starting' ? t`Starting` : t`Daemon stopped`];

@@ -2,10 +2,7 @@
 import { ArrowUpFromLine, Crown, HeartOff, type LucideIcon, PowerOff, Unplug } from 'lucide-react';
 import type { JSX } from 'react';
 import { Tag } from '../../components/tag.tsx';
-import { conditionNote, type NodeCondition } from './node-condition.ts';
-
-/** The look of a node that does not run. One that is only cut off, Down or drained keeps its usual fill and a solid edge. */
-export const DEAD_NODE = 'border-2 border-dashed border-danger bg-danger-soft';
+import type { NodeCondition } from './node-condition.ts';
 
 export const CONDITION_ICONS: Record<NodeCondition, LucideIcon> = {
   off: PowerOff,
@@ -37,19 +34,5 @@ export function BeliefLabel({
       <Crown size={13} aria-hidden="true" className="flex-none" />
       {text}
     </Tag>
-  );
-}
-
-/** The symbol with its word, in its colour. */
-export function ConditionLabel({ condition }: { condition: NodeCondition }): JSX.Element {
-  const { text, hint, tone } = conditionNote(condition);
-  return (
-    <span
-      data-hint={hint}
-      className={`inline-flex items-center gap-1 font-semibold whitespace-nowrap ${tone === 'danger' ? 'text-danger' : 'text-accent'}`}
-    >
-      <NodeSymbol condition={condition} />
-      {text}
-    </span>
   );
 }
