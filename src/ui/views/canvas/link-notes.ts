@@ -19,7 +19,7 @@ export function linkNotes(name: string, odd: readonly OddLink[], all: Snapshot['
     const count = links.length;
     const one = isCut ? t`No link to ${peer}` : t`Bad link to ${peer}`;
     const several = isCut ? t`${count} links cut` : t`${count} bad links`;
-    notes.push({ text: count === 1 ? one : several, tone: 'danger', hint });
+    notes.push({ text: count === 1 ? one : several, short: isCut ? t`Link cut` : t`Bad link`, tone: 'danger', hint });
   }
   return notes;
 }

@@ -94,7 +94,7 @@ function Remarks({ manager, face: { fault, votes } }: { manager: Manager; face: 
         {fault && (
           <span data-hint={fault.hint} className={`flex items-center gap-1 ${TONES[fault.tone]}`}>
             {fault.condition && <NodeSymbol condition={fault.condition} />}
-            {fault.text}
+            {fault.short ?? fault.text}
           </span>
         )}
         {stance && <span data-hint={stance.hint}>{stance.text}</span>}

@@ -19,8 +19,8 @@ const RIM = 5;
 /** A disc counts as the boxes that have their corners at these angles. */
 const CORNERS = [1, 3, 5, 7].map((part) => (part * Math.PI) / 16);
 
-/** A tag usually names a vote or a condition. With a bad link and a count of votes, it is at its widest. */
-export const TAG_WIDTH = { usual: 88, widest: 176 };
+/** A tag usually names a vote or a condition. With a fault and a count of votes, it is at its widest. */
+export const TAG_WIDTH = { usual: 88, widest: 132 };
 
 export function ringObstacles({ positions, radius }: RingLayout, tagWidth = TAG_WIDTH.usual): Box[] {
   const diameter = 2 * (radius - RIM);
