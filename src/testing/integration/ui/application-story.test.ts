@@ -13,8 +13,7 @@ const VOTE = 'curl -d vote=a node1';
 const DB = '$(docker ps -q -f name=db)';
 
 const nameOf = (box) => box.workload?.name ?? box.host ?? box.kind;
-const touches = ({ x, y, w, h }, point) =>
-  Math.max(x - point.x, point.x - x - w, y - point.y, point.y - y - h) <= 3;
+const touches = ({ x, y, w, h }, point) => Math.max(x - point.x, point.x - x - w, y - point.y, point.y - y - h) <= 3;
 
 /** Describes each step as `kind from>to (active boxes)`. A dot is a point between the boxes. */
 async function drawn(viewer, filter = '', size = { width: 1334, height: 400 }) {
