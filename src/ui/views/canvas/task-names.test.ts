@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nameLines, shortener } from './task-names.ts';
+import { shortener } from './task-names.ts';
 
 describe('short names', () => {
   const shorten = shortener([
@@ -19,11 +19,5 @@ describe('short names', () => {
 
   it.each(['shop_web.1', 'a-standalone-container'])('leave %s as it is', (name) => {
     expect(shorten(name)).toBe(name);
-  });
-
-  it('break after a separator, and otherwise keep the end', () => {
-    expect(nameLines('ingress-gateway.1', 17, true)).toEqual(['ingress-gateway.1']);
-    expect(nameLines('ingress-gateway.1', 12, true)).toEqual(['ingress-', 'gateway.1']);
-    expect(nameLines('ingress-gateway.1', 10, false)).toEqual(['…gateway.1']);
   });
 });

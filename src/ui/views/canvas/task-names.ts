@@ -28,14 +28,3 @@ export function useShortNames(): Shorten {
   const services = useCluster((state) => state.snapshot?.services);
   return useMemo(() => shortener(services ?? []), [services]);
 }
-
-/**
- * Fits a name into lines of `length` characters. It breaks after a separator if `mayBreak`, and otherwise loses its
- * beginning, because the tasks of a service differ at the end.
- */
-export function nameLines(name: string, length: number, mayBreak: boolean): string[] {
-  if (name.length <= length) return [name];
-  const head = mayBreak ? /^.*[-_]/.exec(name.slice(0, length))?.[0] : undefined;
-  if (head) return [head, ...nameLines(name.slice(head.length), length, false)];
-  return [`…${name.slice(-Math.max(2, length - 1))}`];
-}

@@ -9,7 +9,8 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { useThrottled } from '../../../state/hooks.ts';
 import { serviceWithId } from '../../../state/rows.ts';
 import { useElementSize } from '../element-size.ts';
-import { nameLines, useShortNames } from '../task-names.ts';
+import { clipped } from '../fit-words.ts';
+import { useShortNames } from '../task-names.ts';
 import { BackendList, callMarksWidth, fitting } from './backend-list.tsx';
 import { type Backend, backendsOf, balancerOf, isListed } from './backends.ts';
 import { isNarrowStrip, stripHeight } from './strip-size.ts';
@@ -45,7 +46,7 @@ export function BackendStrip({ id, width, stem, children }: Props): JSX.Element 
   const room = width - FRAME - (isNarrow ? 0 : titleSize.width);
   const named = rows.map((row) => ({
     ...row,
-    name: nameLines(shorten(row.name), isNarrow ? 12 : 26, false)[0]!,
+    name: clipped([shorten(row.name)], isNarrow ? 12 : 26, ({ length }) => length, 'end'),
   }));
   const shown = fitting(named, room, widthOf);
   const outside = shown.filter((row) => !isListed(row));
