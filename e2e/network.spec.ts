@@ -533,7 +533,9 @@ for (const size of [{ width: 1366, height: 650 }, phoneSize])
     for (const manager of ['node1', 'node2', 'node3'])
       await page.evaluate((to) => window.swarmscope.fault('link-cut', 'node4', to), manager);
     await swarm.advance(60);
-    await expect(network.view.getByRole('group', { name: 'node4' })).toContainText(/Cut off|Marked Down/);
+    await expect(network.view.getByRole('group', { name: 'node4' })).toContainText(
+      size === phoneSize ? 'links cut' : /sees: Down/i,
+    );
     await expect(network.view.locator('[data-tile][data-look=stranded]')).toHaveCount(1);
     await expect(network.view.locator('[data-broken]')).toHaveCount(1);
   });

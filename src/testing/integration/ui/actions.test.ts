@@ -79,7 +79,7 @@ test('the steps of overlapping actions are named with their nodes', async () => 
   await viewer.call({ call: 'advance', seconds: 90 });
   const [, first, second] = entries(viewer);
   const labels = [...first.chapters, ...second.chapters].map(({ label }) => label);
-  const expected = ['node1: Leader fails', 'node4: Node fails', 'node1: Election', 'node1, node4: Heartbeats missed'];
+  const expected = ['node1: Leader fails', 'node4: Node fails', 'Election', 'node1, node4: Heartbeats missed'];
   expect(labels.filter((label) => expected.includes(label))).toEqual(expected);
   expect(labels).toEqual(expect.arrayContaining(['node1: Marked Down', 'node4: Marked Down']));
   expect(second.joint).toBe(first.joint);

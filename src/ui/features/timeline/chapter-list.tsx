@@ -77,7 +77,7 @@ function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Cha
   // A long command says what it does at its start, and to which object at its end.
   const words = briefName.split(' ');
   const cuts = [2, 1].map((kept) => `${words.slice(0, kept).join(' ')} … ${words.at(-1)}`);
-  const label = [briefName, ...cuts, words[0]!].find(fits) ?? briefName;
+  const label = [briefName, ...cuts, words[0]!].find(fits);
   return (
     <li data-chapter={kind} aria-current={isCurrent || undefined} style={placeOf(chapter)}>
       <p>
@@ -90,7 +90,7 @@ function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Cha
             title={t`Go to just before: ${name}`}
             onClick={() => void lookAt(before)}
           >
-            {label}
+            {label ?? (entries[0]!.kind === 'setup' ? <span className="sr-only">{briefName}</span> : briefName)}
           </button>
         ) : (
           <button type="button" title={t`Show all actions in History`} onClick={() => showHistory()}>

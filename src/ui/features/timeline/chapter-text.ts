@@ -7,17 +7,24 @@ import type { Micros } from '../../../protocol/events.ts';
 type Labels = [whole: string, ...short: string[]];
 
 const MOST_NAMES = 3;
+/** These steps happen on the nodes that are left, so the names of those that have failed would mislead. */
+const ELSEWHERE: readonly ChapterStep[] = ['timers', 'election', 'takeover'];
 
 /** Returns the label, and short forms for a narrow chapter. A step of a joint story has the `names` of its nodes, services or tasks. */
 export function stepLabels(step: ChapterStep, nodes: readonly string[], names: readonly string[] = []): Labels {
-  if (names.length === 0) return plainLabels(step, nodes);
+  if (names.length === 0 || ELSEWHERE.includes(step)) return plainLabels(step, nodes);
   const [whole, ...short] = plainLabels(step, []);
+  const subjects = subjectsOf(names);
+  if (step === 'rescheduled') return [t`Tasks of ${subjects} rescheduled`, t`Tasks of ${subjects}`, ...short];
   const named = (label: string): string => namedLabel(label, names);
   return [named(whole), ...short.map(named), ...(short.length > 0 ? short : [whole])];
 }
 
+const subjectsOf = (names: readonly string[]): string =>
+  names.length > MOST_NAMES ? `${names[0]} +${names.length - 1}` : names.join(', ');
+
 export function namedLabel(label: string, names: readonly string[]): string {
-  const subjects = names.length > MOST_NAMES ? `${names[0]} +${names.length - 1}` : names.join(', ');
+  const subjects = subjectsOf(names);
   return t`${subjects}: ${label}`;
 }
 

@@ -1,4 +1,5 @@
 /** The Application view: services as boxes, networks as areas or marks, and arrows for connections that were seen or inferred. */
+import { t } from '@lingui/core/macro';
 import { type JSX, useMemo, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -8,7 +9,7 @@ import { isFollowing, useFollowed } from '../../state/followed.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { ApplicationDiagram } from './application-diagram.tsx';
 import { AskedBackends } from './asked-backends.tsx';
-import { diagramOf, isInferred, isLarge, linksOf } from './diagram.ts';
+import { type Diagram, diagramOf, isInferred, isLarge, linksOf } from './diagram.ts';
 import { LineLegend } from './line-legend.tsx';
 import type { Emphasis } from './link-arrows.tsx';
 import { NoServices } from './no-services.tsx';
@@ -16,6 +17,7 @@ import { useTestMarks } from './test-marks.ts';
 import { useCollapsing } from './use-collapsing.ts';
 import { ViewControls } from './view-controls.tsx';
 import { withKnownServices } from './without-manager.ts';
+import { shareNetwork } from './workloads.ts';
 import { ZoomButtons } from './zoom-buttons.tsx';
 
 /** Counts and statuses need no faster updates; the moving dots do not go through React. */
@@ -51,7 +53,13 @@ export default function ApplicationView(): JSX.Element | null {
       ) : (
         <>
           <div className="flex flex-none flex-wrap justify-end">
-            {linksOf(diagram).some(isInferred) && <LineLegend />}
+            {linksOf(diagram).some(isInferred) ? (
+              <LineLegend />
+            ) : (
+              hasSilentService(diagram) && (
+                <p className="mr-auto self-center pl-5 text-small text-t2 max-xl:hidden">{t`An arrow appears once one service has called another.`}</p>
+              )
+            )}
             <ViewControls diagram={diagram}>{canZoom && <ZoomButtons zoom={zoom} onZoom={setZoom} />}</ViewControls>
           </div>
           <ApplicationDiagram diagram={diagram} emphasis={emphasis} collapsing={collapsing} zoom={canZoom ? zoom : 1} />
@@ -59,5 +67,13 @@ export default function ApplicationView(): JSX.Element | null {
         </>
       )}
     </div>
+  );
+}
+
+/** Returns true if a service shares a network with another, but no call from or to it is known yet. */
+function hasSilentService(diagram: Diagram): boolean {
+  const linked = new Set(linksOf(diagram).flatMap(({ from, to }) => (from ? [from, to] : [])));
+  return diagram.shown.some(
+    (one) => !linked.has(one) && diagram.shown.some((other) => other !== one && shareNetwork(one, other)),
   );
 }

@@ -1,8 +1,10 @@
 /** The box of a service or a standalone container: its name, its count and its tasks, with its volumes below it. */
+
 import { plural, t } from '@lingui/core/macro';
 import { ArrowRight, Database, FolderOpen, X } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
 import { heldText } from '../../state/held-data.ts';
 import { fitting, rulerOf } from '../canvas/fit-words.ts';
@@ -126,9 +128,18 @@ function Volumes(props: { workload: WorkloadInfo; width: number; measure: Measur
   const name = withoutStack({ name: source, stack });
   const Icon = type === 'bind' ? FolderOpen : Database;
   const named = type === 'bind' ? [name] : name ? [t`Volume ${name}`, name] : [t`Anonymous volume`];
-  const wordings = [...named, type === 'bind' ? t`Bind mount` : t`Volume`].map((text) => text + more);
+  // A local volume does not follow its task, although it is drawn under the service.
+  const node = useCluster(({ snapshot }) => {
+    const partings = (snapshot?.findings ?? []).flatMap((one) =>
+      one.code === 'volume-left-behind' ? one.figures : [],
+    );
+    return partings.find(({ volume }) => mounts.some((mount) => mount.source === volume))?.from;
+  });
+  const wordings = node
+    ? [t`Volume: data left on ${node}`, t`Data left on ${node}`, t`left behind`]
+    : [...named, type === 'bind' ? t`Bind mount` : t`Volume`].map((text) => text + more);
   return (
-    <span className="workload-volume">
+    <span className={`workload-volume ${node ? 'text-danger' : ''}`}>
       <Icon size={SMALL_TYPE} aria-hidden="true" />
       {fitting(wordings, props.width - BESIDE_VOLUME, rulerOf(props.measure, SMALL_TYPE, 400))}
     </span>

@@ -1,7 +1,8 @@
 /** One node's load balancer inside its card: the tasks that it takes in turn, and a pointer to the next. */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { Split } from 'lucide-react';
 import type { JSX } from 'react';
+import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView } from '../../../protocol/network-view.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -24,15 +25,17 @@ const LOOKS = { serving: 'running', stopping: 'stopping', dead: 'failed' } as co
 interface Props {
   balancer: BalancerView;
   box: Box;
-  /** The request in the picture passes it. */
-  isPassed: boolean;
+  /** The task that it has picked for the request in the picture. */
+  picked: ObjectRef | undefined;
   measure: Measure;
 }
 
-export function Balancer({ balancer, box, isPassed, measure }: Props): JSX.Element {
+export function Balancer({ balancer, box, picked, measure }: Props): JSX.Element {
   const { name: service, machine: node } = balancer;
   const shorten = shortener(useCluster(({ snapshot }) => snapshot?.services) ?? [], 0);
-  const rows = useBackends(balancer).rows.filter(isListed);
+  const rows = useBackends(balancer)
+    .rows.filter(isListed)
+    .map((row) => ({ ...row, isLast: picked === `task:${row.task}` }));
   const hueIndex = useServiceHue(balancer.service);
   const ruler = rulerOf(measure, SMALL_TYPE, 700);
   const hasTitle = box.h >= BALANCER.titled;
@@ -44,15 +47,15 @@ export function Balancer({ balancer, box, isPassed, measure }: Props): JSX.Eleme
   const nameOf = ({ name }: Backend): string => shorten(name);
   const slotOf = ({ name }: Backend): string => /\d+$/.exec(name)?.[0] ?? name.slice(0, 2);
   const labelOf = fits(nameOf) ? nameOf : slotOf;
-  const shown = fits(labelOf)
-    ? rows
-    : fitting(
-        rows.map((row) => ({ ...row, isLast: false })),
-        room - WIDTH.count,
-        (row) => widthOf(labelOf(row)),
-      );
+  const part = fits(labelOf) ? rows : fitting(rows, room - WIDTH.count, (row) => widthOf(labelOf(row)));
+  // One backend of many would say nothing, unless it is the request's.
+  const shown = part.length === 1 && rows.length > 1 && !picked ? [] : part;
+  const rest = rows.length - shown.length;
   const address = addressText(balancer);
   const title = t`Load balancer`;
+  // Without a title, the numbers at least get their service's name.
+  const spare = room - shown.reduce((total, row) => total + widthOf(labelOf(row)), rest > 0 ? WIDTH.count : 0);
+  const owner = labelOf === slotOf ? fittingWords([shorten(service)], spare - 4, ruler) : undefined;
   const titles = balancer.ports.length > 0 ? [`${title} ${address}`, title, t`Balancer`] : [address, title];
   return (
     <section
@@ -60,7 +63,7 @@ export function Balancer({ balancer, box, isPassed, measure }: Props): JSX.Eleme
       data-drawing="backends"
       data-of={node}
       data-shows={`balancer:${balancer.key}`}
-      data-passed={isPassed || undefined}
+      data-passed={picked && true}
       data-titled={hasTitle || undefined}
       className="balancer"
       style={boxStyle(box)}
@@ -68,21 +71,27 @@ export function Balancer({ balancer, box, isPassed, measure }: Props): JSX.Eleme
       <Tooltip content={t`The load balancer on ${node} gives each new connection to the next task of ${service}.`}>
         <p>
           {hasIcon && <Split aria-hidden="true" />}
-          {hasTitle && fittingWords(titles, box.w - WIDTH.padding - WIDTH.icon, rulerOf(measure, SMALL_TYPE, 600))}
+          {hasTitle
+            ? fittingWords(titles, box.w - WIDTH.padding - WIDTH.icon, rulerOf(measure, SMALL_TYPE, 600))
+            : owner}
         </p>
       </Tooltip>
       <ol aria-label={t`Backends in round-robin order`}>
         {shown.map((row) => (
           <BackendChip key={row.task} row={row} label={labelOf(row)} hueIndex={hueIndex} />
         ))}
-        {shown.length < rows.length && <li className="text-t2">+{rows.length - shown.length}</li>}
+        {rest > 0 && (
+          <li className="text-t2">
+            {shown.length > 0 ? `+${rest}` : plural(rest, { one: '# task', other: '# tasks' })}
+          </li>
+        )}
       </ol>
     </section>
   );
 }
 
 function BackendChip({ row, label, hueIndex }: { row: Backend; label: string; hueIndex: number }): JSX.Element {
-  const { task, name, state, address, note, isNext, sent, failed = 0 } = row;
+  const { task, name, state, address, note, isNext, isLast, sent, failed = 0 } = row;
   const tally = sent !== undefined && tallyText(sent, failed);
   const look = LOOKS[state as keyof typeof LOOKS];
   const next = isNext ? t`gets the next connection` : '';
@@ -91,6 +100,7 @@ function BackendChip({ row, label, hueIndex }: { row: Backend; label: string; hu
     <li
       data-task={task}
       data-state={state}
+      aria-current={isLast || undefined}
       data-next={isNext || undefined}
       aria-label={[name, tally, note, next].filter(Boolean).join(', ')}
       data-hint={[name, address, tally, note, next].filter(Boolean).join(' · ')}

@@ -57,7 +57,7 @@ export function FirstLevel({ snapshot, shown, subject, stage, canSend, heading, 
             {cards}
             <ScrollCue />
           </div>
-          <ClientCard subject={subject} />
+          <ClientCard {...{ subject, tells }} />
         </div>
       )}
       <div className="relative min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">

@@ -91,9 +91,14 @@ function cardsOf(scene: Scene, frame: Frame, measure: Measure): (Card & { isCrow
 function divided(body: Box, rails: number, isSideways: boolean): [tasks: Box, balancer: Box] {
   const { row, titled, widthOnSide, gap } = BALANCER;
   const { height: line } = TILE_SIZES.line;
+  if (isSideways && body.h >= titled + 2 * (line + gap)) {
+    // The rails of several rows of tasks would run through a load balancer beside them.
+    const below = { x: body.x + body.w - widthOnSide, y: body.y + body.h - titled - gap, w: widthOnSide, h: titled };
+    return [{ ...body, h: body.h - titled - gap }, below];
+  }
   if (isSideways) {
     const w = Math.min(widthOnSide, Math.floor(body.w * 0.48));
-    const h = body.h - rails >= titled ? titled : Math.min(row, body.h);
+    const h = body.h >= titled ? titled : Math.min(row, body.h);
     return [
       { ...body, w: body.w - w - gap },
       { ...body, x: body.x + body.w - w, w, h },

@@ -1,15 +1,17 @@
-/** A node's card in the Network view, with its address and the numbers of the user's requests, and its ports. */
+/** A node's card in the Network view, with its address or the leader's wrong belief, the numbers of the user's requests, and its ports. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { CallMarks, callMarksWidth } from '../canvas/backends/backend-list.tsx';
 import { type Call, latestCalls } from '../canvas/backends/calls.ts';
+import { fitting, rulerOf } from '../canvas/fit-words.ts';
 import { boxStyle } from '../canvas/geometry.ts';
 import { useMeasure } from '../canvas/measure.ts';
+import { BeliefLabel } from '../canvas/node-symbol.tsx';
 import { CardTile, Headings } from '../parts/columns/card-tile.tsx';
 import type { PlacedTile } from '../parts/columns/tiles.ts';
 import { useHighlight } from '../parts/highlight.ts';
 import { NodeCard } from '../parts/node-card.tsx';
-import { SMALL_TYPE } from '../parts/sizes.ts';
+import { SMALL_TYPE, TARGET } from '../parts/sizes.ts';
 import { lineWidth } from '../parts/tile-face.ts';
 import type { PlacedPort } from '../parts/wiring/port-boxes.ts';
 import { PortLabel } from '../parts/wiring/ports.tsx';
@@ -19,6 +21,7 @@ import { useSendRequest } from './send-request.ts';
 
 /** A card of this width has room for its address beside its badge. */
 const ADDRESS_FROM = 170;
+const BELIEF_PADDING = 30;
 
 interface Props {
   card: Card;
@@ -33,10 +36,12 @@ export function NetworkCard({ card, layout, calls, canKill, isFollowed, hasAddre
   const { node, box, head, tiles } = card;
   const subject = isFollowed ? [] : layout.model.parties;
   const measure = useMeasure();
+  const beliefs = layout.isSideways ? [] : (node.belief?.wordings ?? []);
+  const belief = fitting(beliefs, box.w - BELIEF_PADDING, rulerOf(measure, SMALL_TYPE, 600));
   // A tile shows as many of its latest requests as fit beside its name.
   const callsOn = ({ tile, box, face }: PlacedTile): Call[] => {
     const own = calls.filter(({ task }) => tile.ref === `task:${task}`);
-    const spare = box.w - lineWidth(tile, measure) * (face.type / SMALL_TYPE);
+    const spare = box.w - TARGET - lineWidth(tile, measure) * (face.type / SMALL_TYPE);
     return [3, 2, 1].map((most) => latestCalls(own, most)).find((some) => callMarksWidth(some) <= spare) ?? [];
   };
   return (
@@ -48,8 +53,12 @@ export function NetworkCard({ card, layout, calls, canKill, isFollowed, hasAddre
       data-off={!node.power || undefined}
       style={{ ...boxStyle(box), ...wellStyle(layout, box) }}
     >
-      {hasAddress && head.form === 'wide' && box.w >= ADDRESS_FROM && (
-        <code className="node-address">{node.address}</code>
+      {belief ? (
+        <BeliefLabel text={belief} hint={node.belief!.hint} className="absolute right-0 bottom-full mb-4" />
+      ) : (
+        hasAddress &&
+        head.form === 'wide' &&
+        box.w >= ADDRESS_FROM && <code className="node-address">{node.address}</code>
       )}
       <Headings headings={card.headings} origin={box} />
       {tiles.map((placed) => (

@@ -44,8 +44,8 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
     snapshot,
     useFilter(({ text }) => text),
   );
-  const subject = useSubject(snapshot, shown.services);
   const [root, stage] = useStage(shown.machines.length);
+  const subject = useSubject(snapshot, shown.services, !stage.isStacked);
   const hidesSend = useHiddenParts(({ hidden }) => hidden.includes('send'));
   // A comparison applies its own actions to both sides at once.
   const canSend = useComparison((state) => state.active === null) && !isComparisonFrame() && !hidesSend;
@@ -157,7 +157,7 @@ function useNetworkSnapshot(): Snapshot | null {
     useShallow(({ snapshot }) => {
       const { overlays, endpoints, balancers, flows, sample } = snapshot?.network ?? {};
       const { machines, nodes, services, tasks, links, typedRequest, followed } = snapshot ?? {};
-      const cluster = [machines, nodes, services, tasks, links];
+      const cluster = [machines, nodes, services, tasks, links, Boolean(snapshot?.story)];
       return [...cluster, overlays, endpoints, balancers, flows, sample, typedRequest, followed && snapshot];
     }),
   );

@@ -1,5 +1,6 @@
 /** The first level: the Overview's columns with each node's load balancer, and the numbered path of one request. */
 import type { JSX } from 'react';
+import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import type { Box } from '../../state/geometry.ts';
@@ -46,8 +47,18 @@ export function Picture({ snapshot, layout, subject, zoom, canSend }: Props): JS
   const tray = isSideways || trayTop >= TRAY.from ? placeTray(scene.pending, { ...title, y: trayTop }, measure) : null;
   const sides = isSideways ? layout : { ...layout, laneTop: Math.min(TRAY.from + 2, trayTop + LINE) };
   const isFollowed = source === 'followed';
-  const passes = (kind: 'port' | 'balancer', node: string): boolean =>
-    steps.slice(0, drawn!.index + 1).some(({ way }) => way.some((one) => one.is === kind && one.machine === node));
+  const pickedOn = (node: string): ObjectRef | undefined => {
+    const { receiver } =
+      steps
+        .slice(0, (drawn?.index ?? 0) + 1)
+        .findLast(
+          ({ kind, way, network }) =>
+            kind !== 'reply' &&
+            network === scene.network &&
+            way.slice(1).some((one) => one.is === 'balancer' && one.machine === node),
+        ) ?? {};
+    return receiver?.is === 'container' ? receiver.ref : undefined;
+  };
   const service = serviceWithId(snapshot, serviceId ?? null)?.name;
   // The numbers of earlier requests would be taken for those of steps.
   const calls = isFollowed ? [] : callsTo(snapshot, service, subject.route);
@@ -80,14 +91,7 @@ export function Picture({ snapshot, layout, subject, zoom, canSend }: Props): JS
       {cards.map(
         ({ node: { name, balancer }, balancer: place }) =>
           balancer &&
-          place && (
-            <Balancer
-              key={name}
-              {...{ balancer, measure }}
-              box={place.box}
-              isPassed={drawn !== null && passes('balancer', name)}
-            />
-          ),
+          place && <Balancer key={name} {...{ balancer, measure }} box={place.box} picked={pickedOn(name)} />,
       )}
       {cards.flatMap((card) =>
         card.ports.map((port) => (

@@ -99,19 +99,20 @@ function DnsRecords({ snapshot, subject }: Props): JSX.Element | null {
   );
 }
 
-export function ClientCard({ subject: { route, drawn } }: Pick<Props, 'subject'>): JSX.Element {
+export function ClientCard({ subject: { route, drawn }, tells }: Pick<CardProps, 'subject' | 'tells'>): JSX.Element {
+  const isLow = tells === 'outcome';
   const isSender = drawn?.story.exchanges[0]?.caller.is === 'client';
   const flow = drawn?.story.exchanges[0]?.flow ?? route?.flow;
   return (
     <div
-      className={`flex h-[68px] flex-none flex-col justify-center ${CARD} ${isSender ? 'outline-2 -outline-offset-2 outline-t1' : ''}`}
+      className={`flex flex-none flex-col justify-center ${isLow ? '' : 'h-[68px]'} ${CARD} ${isSender ? 'outline-2 -outline-offset-2 outline-t1' : ''}`}
     >
       <b className="flex items-center gap-1.5 text-body">
         <Laptop size={18} aria-hidden="true" />
         {t`Client`}
       </b>
-      <span className="text-t2">{t`outside the cluster`}</span>
-      {isSender && flow && <code className="truncate">curl {targetName(flow)}</code>}
+      {!isLow && <span className="text-t2">{t`outside the cluster`}</span>}
+      {!isLow && isSender && flow && <code className="truncate">curl {targetName(flow)}</code>}
     </div>
   );
 }

@@ -10,10 +10,14 @@ import { shownFlow, useNetworkView } from './shown-request.ts';
 import { type Subject, subjectOf } from './subject.ts';
 import { useUnreadFailure } from './unread-failure.ts';
 
-export function useSubject(snapshot: Snapshot, services: readonly ServiceView[]): Subject {
+export function useSubject(snapshot: Snapshot, services: readonly ServiceView[], hasSidebar: boolean): Subject {
   const isStudied = useNetworkView(({ depth }) => depth !== 'route');
   const picked = useNetworkView((state) => state.picked);
   const selection = useCluster((state) => state.selection);
+  const sample = useSample(snapshot, isStudied);
+  const failure = useUnreadFailure(shownFlow(snapshot.network, selection, picked) !== null);
+  // Without the sidebar that explains it, the background traffic waits while the caption tells of something else.
+  const hasBackground = hasSidebar || isStudied || !snapshot.story || picked !== null;
   return subjectOf(snapshot, {
     followed: useShownStep(),
     selection,
@@ -21,8 +25,8 @@ export function useSubject(snapshot: Snapshot, services: readonly ServiceView[])
     services,
     askedId: useAskedService(),
     chosenPort: useSender((state) => state.port),
-    sample: useSample(snapshot, isStudied),
-    failure: useUnreadFailure(shownFlow(snapshot.network, selection, picked) !== null),
+    sample: hasBackground ? sample : null,
+    failure,
     isStudied,
   });
 }

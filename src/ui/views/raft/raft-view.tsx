@@ -13,7 +13,7 @@ import { useGuide } from '../../state/guide.ts';
 import { useRaftPanel } from '../../state/raft-panel.ts';
 import { type Size, useElementSize } from '../canvas/element-size.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
-import { useHasUndrawnCuts } from '../canvas/tools/cut-strip.tsx';
+import { useCutStripHeight } from '../canvas/tools/cut-strip.tsx';
 import { Details, DetailTabs } from './details.tsx';
 import { ExperimentNotice } from './experiment.tsx';
 import { HeldView } from './held-view.tsx';
@@ -61,13 +61,14 @@ function Panels(): JSX.Element {
   const history = useCluster(historyKey);
   const isScene = useGuide(({ stage }) => stage === 'scene');
   // The list of cut links would cover the lowest managers and the newest message.
-  const hasStrip = useHasUndrawnCuts() && !isScene && !hold;
+  const stripHeight = useCutStripHeight();
   const shared = { managers, now, width, height };
   return (
     <div
       ref={root}
       data-view="raft"
-      className={`flex min-h-0 flex-1 flex-col overflow-y-auto bg-stage ${hasStrip ? 'mb-9 phone:mb-32' : ''}`}
+      className="flex min-h-0 flex-1 flex-col overflow-y-auto bg-stage"
+      style={{ marginBottom: isScene || hold || stripHeight === 0 ? 0 : stripHeight + 6 }}
     >
       {managers.length === 0 ? (
         <div className="grid size-full place-content-center gap-2 px-6 text-center">

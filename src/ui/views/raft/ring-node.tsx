@@ -97,6 +97,7 @@ function Remarks({ manager, face: { fault, votes } }: { manager: Manager; face: 
             {fault.short ?? fault.text}
           </span>
         )}
+        {fault && stance && <span aria-hidden="true">·</span>}
         {stance && <span data-hint={stance.hint}>{stance.text}</span>}
       </span>
     );

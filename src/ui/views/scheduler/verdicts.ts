@@ -61,8 +61,7 @@ export function verdictsOf(
 
 function unranked(host: string, { chosen, filled, ranked, decidedBy }: Placement): Omit<Verdict, 'reasons'> {
   if (host === chosen) return { standing: 'chosen', titles: [t`Chosen`] };
-  if (ranked.length >= TRACED_NODES)
-    return { standing: 'outranked', titles: [t`Not among the best ${TRACED_NODES}`, t`Not chosen`] };
+  if (ranked.length >= TRACED_NODES) return { standing: 'outranked', titles: [t`Ranked lower`, t`Not chosen`] };
   if (filled > 0) return { standing: 'rejected', titles: [t`Filled by this batch`, t`No room left`] };
   return { standing: 'outranked', titles: [decidedBy === 'preference' ? t`Other group` : t`Not chosen`] };
 }

@@ -76,7 +76,10 @@ function endsOf(layout: WiredLayout, { sender, receiver, way }: RequestStep): Bo
 function numberAt(layout: WiredLayout, { kind, way, network }: RequestStep): Point | undefined {
   const end = way.at(-1)!;
   const balancer = kind === 'balance' && end.is === 'balancer' ? layout.cards.get(end.machine)?.balancer : undefined;
-  return balancer?.network === network ? { x: balancer.box.x + balancer.box.w - 8, y: balancer.box.y + 3 } : undefined;
+  if (balancer?.network !== network) return undefined;
+  const { x, y, w, h } = balancer.box;
+  // On its side, the node's button is above it.
+  return { x: x + w - 8, y: layout.isSideways ? y + h + 4 : y - 4 };
 }
 
 function placeHint(place: Place, caller: Place): string {
