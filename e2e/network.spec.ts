@@ -455,7 +455,10 @@ for (const start of ['first-swarm', 'microservices', 'real stacks'])
       await network.depth('Client, node, task');
       await expectCleanLayout(network.view, `the route at ${name}`, { mayScroll });
       // The layout check reads font sizes, and would not notice a picture that is scaled down.
-      const port = await network.view.getByRole('button', { name: /^Send a request to node1/ }).evaluate(scaleOf);
+      const port = await network.view
+        .getByRole('button', { name: /^Send a request to node1/ })
+        .first()
+        .evaluate(scaleOf);
       expect(port, `the scale at ${name}`).toBeGreaterThan(0.98);
       await network.depth('VIP, DNS, VXLAN');
       await expectCleanLayout(network.steps, `the steps at ${name}`, { mayScroll });

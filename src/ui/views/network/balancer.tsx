@@ -51,12 +51,14 @@ export function Balancer({ balancer, box, picked, measure }: Props): JSX.Element
   // One backend of many would say nothing, unless it is the request's.
   const shown = part.length === 1 && rows.length > 1 && !picked ? [] : part;
   const rest = rows.length - shown.length;
+  const count = plural(rest, { one: '# task', other: '# tasks' });
   const address = addressText(balancer);
   const title = t`Load balancer`;
   // Without a title, the numbers at least get their service's name.
   const spare = room - shown.reduce((total, row) => total + widthOf(labelOf(row)), rest > 0 ? WIDTH.count : 0);
   const owner = labelOf === slotOf ? fittingWords([shorten(service)], spare - 4, ruler) : undefined;
-  const titles = balancer.ports.length > 0 ? [`${title} ${address}`, title, t`Balancer`] : [address, title];
+  const titles =
+    balancer.ports.length > 0 ? [`${title} ${address}`, `${t`Balancer`} ${address}`, t`Balancer`] : [address, title];
   return (
     <section
       aria-label={t`Load balancer for ${service} on ${node}`}
@@ -82,7 +84,7 @@ export function Balancer({ balancer, box, picked, measure }: Props): JSX.Element
         ))}
         {rest > 0 && (
           <li className="text-t2">
-            {shown.length > 0 ? `+${rest}` : plural(rest, { one: '# task', other: '# tasks' })}
+            {shown.length > 0 ? `+${rest}` : (fittingWords([count], room + WIDTH.pointer, ruler) ?? `×${rest}`)}
           </li>
         )}
       </ol>

@@ -3,7 +3,9 @@
 import { t } from '@lingui/core/macro';
 import { Play, X } from 'lucide-react';
 import { type JSX, useState } from 'react';
+import { hasSettled } from '../../../course/goals/settled.ts';
 import { Button } from '../../components/button.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
 import { setTerminalHost } from '../../state/dock.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { causeFault } from '../../state/worker-client.ts';
@@ -12,6 +14,10 @@ import { type ExampleStep, useExample } from './examples.ts';
 export function ExampleBar({ className = '' }: { className?: string }): JSX.Element | null {
   const { example, step: index } = useExample();
   const [error, setError] = useState('');
+  // A step that ran before the last one has taken effect would show something else than its text says.
+  const isReady = useCluster(
+    ({ snapshot, actions }) => snapshot !== null && hasSettled(snapshot, actions.runningSince),
+  );
   if (!example) return null;
   const step = example.steps[index];
   const [number, total] = [index + 1, example.steps.length];
@@ -34,11 +40,11 @@ export function ExampleBar({ className = '' }: { className?: string }): JSX.Elem
       <p aria-live="polite" className="flex min-w-0 flex-1 basis-44 flex-wrap items-baseline gap-x-3">
         <b>{example.title}</b>
         <span>{step ? step.text : example.conclusion}</span>
-        {step && 'command' in step && <code className="text-caption break-all text-t2">{step.command}</code>}
+        {step && 'command' in step && <code className="text-caption break-words text-t2">{step.command}</code>}
         {error && <span className="text-danger">{error}</span>}
       </p>
       {step && (
-        <Button size="small" icon={Play} onClick={() => void run(step)}>
+        <Button size="small" icon={Play} disabled={index > 0 && !isReady} onClick={() => void run(step)}>
           {t`Run step ${number} of ${total}`}
         </Button>
       )}

@@ -15,7 +15,7 @@ import { ClientCard, RequestCard } from './request-card.tsx';
 import type { Subject } from './subject.ts';
 
 /** A lower sidebar leaves out the details of the steps, and a still lower one the steps. */
-const LEAST_HEIGHT = { details: 350, steps: 280 } as const;
+const LEAST_HEIGHT = { details: 350, steps: 300 } as const;
 
 interface Props {
   snapshot: Snapshot;
@@ -40,10 +40,12 @@ export function FirstLevel({ snapshot, shown, subject, stage, canSend, heading, 
     <>
       <ExampleBar />
       <RequestCard {...{ snapshot, subject, tells }}>{heading}</RequestCard>
-      <p className="px-2.5 text-small/4 text-t2 empty:hidden">
-        {hidden > 0 && `${plural(hidden, { one: '# more node is not shown.', other: '# more nodes are not shown.' })} `}
-        {layout?.isReduced && t`Other services are not shown.`}
-      </p>
+      {layout?.isReduced && <p className="px-2.5 text-small/4 text-t2">{t`Other tasks are not shown.`}</p>}
+      {hidden > 0 && (
+        <p className="px-2.5 text-small/4 text-t2">
+          {plural(hidden, { one: '# more node is not shown.', other: '# more nodes are not shown.' })}
+        </p>
+      )}
     </>
   );
   return (

@@ -10,6 +10,7 @@ import { isMoving, useCluster } from '../../state/cluster-store.ts';
 import { useFilter } from '../../state/filter.ts';
 import { CommandButton } from '../canvas/controls/command-button.tsx';
 import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
+import { shortener } from '../canvas/task-names.ts';
 import { invitation } from './invitation.ts';
 import { PacketTitle } from './packet-title.tsx';
 import { useSender } from './send-request.ts';
@@ -62,7 +63,8 @@ function headingText(
   }
   if (lapse === 'failed') return t`A node or link on the request's path has since failed.`;
   if (lapse === 'ended') return t`The task that answered has since ended.`;
-  return `${requestTitle(snapshot, route.flow)}, ${outcomeText(route)}`;
+  const shorten = shortener(snapshot.services);
+  return `${requestTitle(snapshot, route.flow, shorten)}, ${outcomeText(route, shorten)}`;
 }
 
 /** A request that is not followed waits for time to pass. */

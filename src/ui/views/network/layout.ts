@@ -9,7 +9,9 @@ import { excerptSize, fittingFrame, withNodes } from '../parts/columns/excerpt.t
 import { fillEvenly, fillRoom } from '../parts/columns/fill.ts';
 import { type Frame, frameOf, type Space } from '../parts/columns/frame.ts';
 import type { Shown } from '../parts/columns/node-tiles.ts';
+import type { PlacedTile } from '../parts/columns/tiles.ts';
 import { LINE, TILE_SIZES } from '../parts/sizes.ts';
+import type { Tile } from '../parts/tile.ts';
 import { hostsPassed } from '../parts/wiring/parties.ts';
 import { placePorts } from '../parts/wiring/port-boxes.ts';
 import { innerSize, railsOf, type WiredCard, type WiredLayout } from '../parts/wiring/wired-layout.ts';
@@ -23,14 +25,14 @@ export interface Card extends WiredCard {
 export interface Layout extends WiredLayout {
   model: Scene;
   cards: ReadonlyMap<string, Card>;
-  /** The tasks of other services have been left out, because the names would not fit. */
-  isReduced: boolean;
   /** The number of nodes that an excerpt leaves out. */
   hidden: number;
+  /** Only the containers that the user's request passes are drawn, because they would have no room for their names. */
+  isReduced: boolean;
 }
 
 /** A load balancer is one row of backends, under a title if the card has room. */
-export const BALANCER = { row: 26, titled: 26 + LINE, widthOnSide: 132, gap: 5 } as const;
+export const BALANCER = { row: 26, titled: 26 + LINE, widthOnSide: 132, besideFrom: 190, gap: 5 } as const;
 
 /** Returns null if not even an excerpt fits. The nodes that the request passes are shown even if the filter hides them. */
 export function layoutNetwork(
@@ -50,22 +52,19 @@ export function layoutNetwork(
   const kept = fits ? shown : withNodes(shown, priorityOf, excerptSize(space));
   const scene = sceneOf(snapshot, kept, subject, asked);
   const frame = fits ?? frameOf(scene, space);
-  return frame && { ...filled(scene, frame, space.measure), hidden: machines.length - kept.machines.length };
+  if (!frame) return null;
+  const whole = cardsOf(scene, frame, space.measure);
+  const isParty = ({ ref }: Tile): boolean => scene.parties.includes(ref);
+  const isUnnamed = ({ tile, counted = [tile], face }: PlacedTile): boolean =>
+    counted.some(isParty) && (counted.length > 1 || face.size === 'square');
+  const isReduced = subject.source !== 'background' && whole.some(({ tiles }) => tiles.some(isUnnamed));
+  const nodes = scene.nodes.map((node) => ({ ...node, tiles: node.tiles.filter(isParty) }));
+  const cards = isReduced ? cardsOf({ ...scene, nodes }, frame, space.measure) : whole;
+  const hidden = machines.length - kept.machines.length;
+  return { ...frame, model: scene, cards: new Map(cards.map((card) => [card.node.name, card])), hidden, isReduced };
 }
 
-function filled(scene: Scene, frame: Frame, measure: Measure): Omit<Layout, 'hidden'> {
-  const whole = cardsOf(scene, frame, measure);
-  const isEssential = ({ ref }: { ref: Scene['parties'][number] }): boolean => scene.essential.has(ref);
-  const isReduced =
-    whole.some(({ isCrowded }) => isCrowded) &&
-    scene.essential.size > 0 &&
-    !scene.nodes.every(({ tiles }) => tiles.every(isEssential));
-  const nodes = scene.nodes.map((node) => ({ ...node, tiles: node.tiles.filter(isEssential) }));
-  const cards = isReduced ? cardsOf({ ...scene, nodes }, frame, measure) : whole;
-  return { ...frame, model: scene, cards: new Map(cards.map((card) => [card.node.name, card])), isReduced };
-}
-
-function cardsOf(scene: Scene, frame: Frame, measure: Measure): (Card & { isCrowded: boolean })[] {
+function cardsOf(scene: Scene, frame: Frame, measure: Measure): Card[] {
   const { boxes, form, isSideways } = frame;
   const heads = cardHeads(scene.nodes, form, innerSize(frame), measure);
   return fillEvenly(scene.nodes, (index, least) => {
@@ -87,9 +86,9 @@ function cardsOf(scene: Scene, frame: Frame, measure: Measure): (Card & { isCrow
   });
 }
 
-/** The rails pass beside the load balancer. In a card that is too low for two rows, it stands before the tasks. */
-function divided(body: Box, rails: number, isSideways: boolean): [tasks: Box, balancer: Box] {
-  const { row, titled, widthOnSide, gap } = BALANCER;
+/** The rails pass beside the load balancer. A card that is too low for two rows has it before the tasks, if it is wide enough. */
+function divided(body: Box, rails: number, isSideways: boolean): [tasks: Box, balancer?: Box] {
+  const { row, titled, widthOnSide, besideFrom, gap } = BALANCER;
   const { height: line } = TILE_SIZES.line;
   if (isSideways && body.h >= titled + 2 * (line + gap)) {
     // The rails of several rows of tasks would run through a load balancer beside them.
@@ -105,15 +104,17 @@ function divided(body: Box, rails: number, isSideways: boolean): [tasks: Box, ba
     ];
   }
   const h = body.h >= titled + gap + 2 * line ? titled : row;
-  const y = body.y + body.h - h;
-  if (body.h >= row + gap + line)
-    return [
-      { ...body, h: body.h - h - gap },
-      { ...body, y, w: body.w - rails - 2, h },
-    ];
-  const w = Math.floor(body.w * 0.42);
+  if (body.h < row + gap + line) {
+    const w = Math.floor(body.w * 0.42);
+    return body.w < besideFrom
+      ? [body]
+      : [
+          { ...body, x: body.x + w + gap, w: body.w - w - gap },
+          { ...body, y: body.y + body.h - h, w, h },
+        ];
+  }
   return [
-    { ...body, x: body.x + w + gap, w: body.w - w - gap },
-    { ...body, y, w, h },
+    { ...body, h: body.h - h - gap },
+    { ...body, y: body.y + body.h - h, w: body.w - rails - 2, h },
   ];
 }

@@ -23,8 +23,6 @@ export interface Scene extends ColumnPlan {
   network: string;
   /** The containers that the request passes. */
   parties: ObjectRef[];
-  /** A crowded picture leaves out every task but these. For the user's own request, they are its parties and its service's tasks. */
-  essential: ReadonlySet<ObjectRef>;
 }
 
 const addressOn = ({ interfaces }: EndpointView, network?: string): string | undefined =>
@@ -58,9 +56,7 @@ export function sceneOf(snapshot: Snapshot, shown: Shown, subject: Subject, aske
   });
   const all = nodes.flatMap((node) => node.tiles);
   const parties = all.filter((tile) => stepsThrough(tile, steps).length > 0).map(({ ref }) => ref);
-  const isAsked = subject.source !== 'background' && subject.source !== 'none';
-  const essential = new Set([...parties, ...(isAsked ? all.filter(isOwn) : all).map(({ ref }) => ref)]);
-  return { ...plan, nodes, pending: tiles.get(null) ?? [], network: overlay?.name ?? '', parties, essential };
+  return { ...plan, nodes, pending: tiles.get(null) ?? [], network: overlay?.name ?? '', parties };
 }
 
 /** A service without a virtual IP has no load balancer. Its name stands for the addresses of all its tasks. */

@@ -98,13 +98,18 @@ export function Picture({ snapshot, shown, following, stage, corner }: Props): J
   );
 }
 
-/** No arrow may cross a wall. The label therefore moves to its target's side, or loses the arrow if the lane has no second line. */
+/**
+ * The label stands above its target, because an arrow from above another node would seem to come from that one. If the lane has no
+ * second line, it stays at the start of the first, and has no arrow across a wall.
+ */
 function labelPlace(layout: Columns, usual: Box, target: Card | undefined): { label: Box; hasArrow: boolean } {
-  const side = shoresOf(layout).find(({ island }, index) => index > 0 && island === target?.node.island);
-  if (!side || !target) return { label: usual, hasArrow: true };
-  const label = within({ ...usual, x: target.box.x + target.head.badge.x - ARROW_INSET, y: usual.h + 2 }, side.box);
-  const fits = !layout.isSideways && label.w < side.box.w && target.box.y >= 3 * usual.h;
-  return { label: fits ? label : usual, hasArrow: fits };
+  if (!target) return { label: usual, hasArrow: false };
+  const sides = shoresOf(layout);
+  const side = sides.find(({ island }) => island === target.node.island);
+  const room = side?.box ?? { x: usual.x, y: 0, w: layout.width - usual.x - LABEL_PADDING, h: layout.height };
+  const label = within({ ...usual, x: target.box.x + target.head.badge.x - ARROW_INSET, y: usual.h + 2 }, room);
+  const fits = !layout.isSideways && label.w < room.w && target.box.y >= 3 * usual.h;
+  return { label: fits ? label : usual, hasArrow: fits || side === sides[0] };
 }
 
 /** The arrow ends at the node's badge, where messages arrive. */
@@ -116,7 +121,10 @@ function arrowPath(frame: Frame, label: Box, { box, head: { badge } }: Card): st
     return `${point.x} ${point.y}`;
   };
   const start = label.y + label.h;
-  const [from, turn] = [label.x + top.w / 2 + ARROW_INSET, Math.min(y - 8, (start + y) / 2)];
+  const [from, turn] = [
+    x < label.x + label.w - 8 ? x : label.x + top.w / 2 + ARROW_INSET,
+    Math.min(y - 8, (start + y) / 2),
+  ];
   const way = frame.isSideways ? `M${label.x + 8} ${start}V${x}` : `M${from} ${Math.min(start, turn)}V${turn}H${x}`;
   return `${way}L${at(x, y)}M${at(x - 5, y - 6)}L${at(x, y)}L${at(x + 5, y - 6)}`;
 }

@@ -12,6 +12,7 @@ import type { FlowView, Hop } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { hopRuleText } from '../../../narration/hop-rule.ts';
 import { machineNamed } from '../../../state/rows.ts';
+import type { Shorten } from '../task-names.ts';
 import { closedPortText, unknownNameText } from './absent-target.ts';
 import { endName, hostName, ownedAddress } from './request-names.ts';
 
@@ -222,16 +223,16 @@ function stillHolds(snapshot: Snapshot, detail: DropDetail): boolean {
 }
 
 /** Names a request by its target and its client. */
-export function requestTitle(snapshot: Snapshot, flow: FlowView): string {
+export function requestTitle(snapshot: Snapshot, flow: FlowView, shorten: Shorten = String): string {
   const { origin } = flow;
   const target = targetName(flow);
   if (origin.kind === 'outside') return t`${target} from outside`;
-  const client = origin.kind === 'host' ? origin.machine : containerName(snapshot, origin.container);
+  const client = origin.kind === 'host' ? origin.machine : shorten(containerName(snapshot, origin.container));
   return t`${target} from ${client}`;
 }
 
 /** The outcome for a list of requests. */
-export function outcomeText({ status, task, drop, flow }: Route): string {
+export function outcomeText({ status, task, drop, flow }: Route, shorten: Shorten = String): string {
   if (status === 'pending') return t`in progress`;
   if (status === 'failed') {
     const code = drop?.hop.reason ?? connectionError(flow);
@@ -239,6 +240,6 @@ export function outcomeText({ status, task, drop, flow }: Route): string {
     const reason = dropReasonText(code);
     return t`failed (${reason})`;
   }
-  const server = task?.name ?? flow.target.host;
+  const server = task ? shorten(task.name) : flow.target.host;
   return t`answered by ${server}`;
 }
