@@ -83,7 +83,7 @@ export class Connections {
       this.kernel.schedule(LOOK_UP_TIME, LOOK_UP, machine ?? 'world', { id, machine: machine ?? '', name: call.name });
       return;
     }
-    const { target, request, timeoutMs, hold, firstAddressOnly } = call;
+    const { target, request, timeoutMs, hold, idleMs, firstAddressOnly } = call;
     const info = {
       target: `${target.host}:${target.port}`,
       protocol: target.protocol,
@@ -105,10 +105,11 @@ export class Connections {
         payload: request,
         timeout: milliseconds(timeoutMs),
         hold: hold ?? false,
+        idleLimit: idleMs === undefined ? undefined : milliseconds(idleMs),
         firstAddressOnly: firstAddressOnly ?? false,
         traced: true,
         // A page in the browser holds a connection of its own for its updates.
-        isOwn: !(hold && origin === 'outside'),
+        isOwn: !(hold && origin === 'outside' && !request.keepAlive),
         reply: { kind: KIND, machine: machine ?? '', token: String(id) },
       });
     this.state.flows.set(id, flow);

@@ -694,6 +694,7 @@ export class Cluster {
       notify: (name, container, message) => this.acting(name).runtime.deliver(container, message),
       container: (name, id) => at(name).runtime.state.containers.get(id),
       cpu: (name) => at(name).runtime.cpu,
+      keepAliveOf: (name, id) => at(name).runtime.keepAliveOf(id),
       hostProcess: (name, port, protocol) => hostProcess(at(name), port, protocol),
       updatingReplicas: (id) => {
         // This runs for every request, and `referenceManager` would visit every machine.
@@ -735,6 +736,7 @@ export class Cluster {
       },
       preVote: world.start.preVote ?? false,
       noOwnPages: world.start.noOwnPages,
+      briefConnections: world.start.briefConnections,
       lenientJoins: world.start.lenientJoins ?? false,
       endlessJoins: world.start.endlessJoins ?? false,
       sharedEndpoints: sharedEndpointsOf(world.start),

@@ -79,6 +79,8 @@ export interface MachineOutlet {
   readonly endlessJoins: boolean;
   /** The value of `Start.noOwnPages`. */
   readonly noOwnPages?: boolean | undefined;
+  /** The value of `Start.briefConnections`. */
+  readonly briefConnections?: boolean | undefined;
   /** In a prebuilt scenario, the number of endpoints that its nodes share. */
   readonly sharedEndpoints?: number | undefined;
   readonly outside: OutsideStorage;
@@ -194,6 +196,7 @@ export class Machine {
       inference: outlet.inference,
       dataLedger: outlet.dataLedger,
       noOwnPages: outlet.noOwnPages,
+      briefConnections: outlet.briefConnections,
       swarmStore: () => this.swarm.manager?.store ?? null,
       operationDone: (token, result) => this.operationDone(token, result),
       containerExited: (container) => this.executor.containerExited(container),
@@ -600,6 +603,9 @@ export class Machine {
       },
       get error() {
         return swarm.state.error;
+      },
+      get promotionError() {
+        return swarm.state.promotionError;
       },
       get remoteManagers() {
         const asked = swarm.state.joining?.addresses.map((address) => ({ nodeId: '', address }));

@@ -19,6 +19,7 @@ import {
 import { saysAbsent } from '../lib/says-absent.ts';
 import type { HeldData } from '../protocol/snapshot.ts';
 import { busyboxHttpd } from './busybox/httpd.ts';
+import { notingPermissions } from './busybox/permission-note.ts';
 import {
   baseName,
   imageLists,
@@ -64,6 +65,8 @@ interface Launches {
   skipped: Launch | null;
   /** True if the last command failed for a file that the real image may well contain. */
   missedFile: boolean;
+  /** The shell has said that it does not check permissions. */
+  hasNotedPermissions?: true;
 }
 
 interface LauncherState {
@@ -170,6 +173,9 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
         },
         start: (launch) => start(context, launcher, launch),
       },
+      get files() {
+        return notingPermissions(context, launcher);
+      },
       write(stream, text) {
         if (stream === 'stderr' && isMain) launcher.missedFile = missesUnknownFile(context, text);
         context.write(stream, text);
@@ -249,7 +255,7 @@ function isInFront({ launcher: { server } }: LauncherState): boolean {
 }
 
 /** Returns the container's server, started directly or by its shell. */
-function serverIn({ processes: [main] }: Container): ProcessState['program'] | null | undefined {
+export function serverIn({ processes: [main] }: Container): ProcessState['program'] | null | undefined {
   return main?.program.name === MAIN_SHELL
     ? (main.program.state as LauncherState | null)?.launcher.server
     : main?.program;

@@ -11,6 +11,7 @@ import { memoryNeedOf } from './catalogue/memory-need.ts';
 import { knownRepositories, metadataOf } from './catalogue/metadata.ts';
 import { platformsOf } from './catalogue/platforms.ts';
 import { contentOf, isPublished } from './catalogue/published.ts';
+import { finishesOn, keepAliveOf, routesOf } from './connections.ts';
 import { withDefinedBehaviour } from './defined-program.ts';
 import { exampleRequests } from './examples/example-requests.ts';
 import { visitsOf } from './examples/visits.ts';
@@ -49,6 +50,9 @@ export const imageLibrary: ImageLibrary = {
   memoryNeed: (config, image, main) => memoryNeedOf(config, image, !main || runsServer(main)),
   runsStandIn,
   ownPageOf,
+  finishesOn,
+  keepAliveOf,
+  routesOf,
   excusesCheck,
   dataIn,
   heldBy,

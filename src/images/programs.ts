@@ -27,6 +27,8 @@ const WRAPPERS = /(^|\/)(docker-entrypoint\.sh|docker-php-entrypoint)$/;
 const EXEC_FAILS = 'echo "$0: 47: exec: $1: not found" >&2; exit 127';
 /** Interpreters run the user's own server. Without a script or stdin they exit at once, as a shell does. */
 const INTERPRETERS = /^(python3?|node|php|ruby|irb|java|npm|npx|yarn|flask|gunicorn|uvicorn|rails)$/;
+/** The options with which an interpreter still waits for its input. */
+const PROMPT_OPTIONS = /^-([aiquB]*|-interactive|-inspect.*)$/;
 /** Servers that are not simulated. `serve` is the command of an unknown image. */
 const DAEMONS = /^(crond?|php-fpm|apache2-foreground|apachectl|socat|tcpdump|iperf3?|registry|bundle|go|serve)$/;
 /** Commands that the script program implements. */
@@ -63,7 +65,7 @@ export function programFor(
   const app = isDefault || startsOwnServer(image, argv) ? appOf(image) : undefined;
   const isInterpreter = INTERPRETERS.test(name) && mayInterpret(image);
   if (isInterpreter && !image.history && argv.slice(1).every((word) => word.startsWith('-')))
-    return { program: mainShell(), argv: ['sh'], missing: null };
+    return { program: mainShell(), argv: inPlaceOfInterpreter(argv), missing: null };
   // A locally built image is taken to be the user's own server.
   const isOwnServer = own && command.length === 0 && image.history && !TOOLS.test(name);
   if (isBlog(image, argv)) return { program: programNamed('blog'), argv, missing: null };
@@ -87,6 +89,12 @@ export function programFor(
   if (!isThere && own && image.command[0] === 'nginx')
     return { program, argv: ['sh', '-c', EXEC_FAILS, image.entrypoint[0] ?? '', argv[0]!], missing: null };
   return { program, argv, missing: isThere ? null : missingText(argv[0]!) };
+}
+
+/** Simplified: a shell takes the place of an interpreter's prompt. An option that prints something, such as `-v`, gets a note. */
+function inPlaceOfInterpreter(argv: readonly string[]): string[] {
+  if (argv.slice(1).every((option) => PROMPT_OPTIONS.test(option))) return ['sh'];
+  return ['sh', '-c', 'echo "swarmscope: $0 is not simulated, and is assumed to succeed." >&2', argv.join(' ')];
 }
 
 /** Removes the entry point scripts. Like the real ones, they put the server's name before flags or a config file. */

@@ -665,6 +665,8 @@ export interface FindingFigures {
     node: string;
     isTask: boolean;
     isRemoved?: true;
+    /** Its server is known to finish its requests. */
+    isFinishing?: true;
     signal: string;
     graceSeconds: number;
     /** How many more of the same service or host still run after their signal. */

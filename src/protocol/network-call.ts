@@ -57,6 +57,8 @@ export type NetworkCall =
       timeoutMs: number;
       /** Keeps the connection open after the response. Later data from the server arrives as `pushed`. */
       hold?: boolean;
+      /** A held connection ends when it has been idle for this long, or for as long as its server keeps it. Absent: never. */
+      idleMs?: number;
       /** The id of a held connection, which this call takes over if it is still open. */
       continues?: number;
       /** Tries only the first address of a name. By default, the next is tried if one is unreachable. */
@@ -138,6 +140,8 @@ export type CallResult =
       local: CallEnd;
       /** The container that answered. It is for display: a real client could not know it. */
       servedBy: { machine: string; container: string } | null;
+      /** That container, or one that it called, spent CPU time on the request. A real client could not know that either. */
+      hadCost?: true;
       /** The id of the flow, for looking up its path. */
       flow: number;
       /** How long the handshake took, if it was completed. */

@@ -148,6 +148,8 @@ export interface RequestView {
   readonly kind: 'typed' | 'load' | 'internal';
   /** It is `typed`, but a server sent it on the user's behalf. */
   readonly isCaused?: boolean;
+  /** The user's client has sent it on the connection of an earlier request. */
+  readonly isReused?: boolean;
   readonly origin: FlowOrigin;
   readonly target: FlowGoal;
   /** `GET /`; empty if it is not HTTP. */

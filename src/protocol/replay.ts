@@ -2,7 +2,7 @@
 import type { Micros } from './events.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
-export const ENGINE_VERSION = 13;
+export const ENGINE_VERSION = 14;
 /** The first version whose stand-ins infer their ports and calls. */
 export const INFERENCE_VERSION = 4;
 /** The first version that prebuilds services with ports, volumes and any program. */
@@ -17,6 +17,8 @@ export const STRICT_JOINS_VERSION = 9;
 export const OWN_PAGES_VERSION = 11;
 /** The first version that refuses the joins of `Start.endlessJoins`. */
 export const FAILING_JOINS_VERSION = 13;
+/** The first version that keeps the connections which `Start.briefConnections` ends. */
+export const LASTING_CONNECTIONS_VERSION = 14;
 
 /**
  * The random decisions of a run, by topic and subject, each in the order in which they fell. A number is a position in the random

@@ -40,12 +40,16 @@ export interface TypedRequest {
   readonly handshake?: Handshake;
   /** If a proxy passed on the answer: each container on the way, from that proxy to the one that answered. */
   readonly relay?: readonly HopEnd[];
+  /** It used an open connection, whose task a load balancer had picked for an earlier request. */
+  readonly skipsBalancer?: true;
   /** This request and the like ones just before it. `answers` counts by the container that answered, even behind a proxy. */
   readonly run: {
     readonly since: Micros;
     readonly count: number;
     readonly failed: number;
     readonly lastFailed?: RequestRef;
+    /** So many after the first have `skipsBalancer`. Absent: none. */
+    readonly reused?: number;
     readonly answers: readonly (readonly [name: string, count: number, machine: string])[];
     /** So many of the answers came through these proxies. Absent: none. */
     readonly relayed?: { readonly count: number; readonly proxies: readonly HopEnd[] };
@@ -96,6 +100,8 @@ export interface Exchange {
     readonly received: PacketHeader;
     readonly network: string | null;
   } | null;
+  /** If a proxy has passed the request on: the part of its configuration that chose the target. */
+  readonly rule?: string;
   readonly handshake?: Handshake;
   /** It has the meaning of `TypedRequest.relay`. */
   readonly relay?: readonly HopEnd[];

@@ -14,6 +14,7 @@ import type { Highlight } from './highlight.ts';
 import type { InferredCall } from './inferred-call.ts';
 import type { LastAction } from './last-action.ts';
 import type { FailedRequest, FlowView, LoadView, NetworkView, RequestView } from './network-view.ts';
+import type { ProxyRoute } from './proxy-route.ts';
 import type { LogEntryView, RaftArrival, RaftFields, RaftHold, UnsafeCommit } from './raft-messages.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { RequestStory, TypedRequest } from './request-story.ts';
@@ -197,6 +198,10 @@ export interface ContainerView {
   failedCheck?: { since: Micros; output: string };
   /** Present from its stop signal until it exits. */
   stopping?: { readonly signal: string; readonly since: Micros; readonly killAt: Micros };
+  /** True while its server accepts no connection and finishes its requests, after a signal to stop gracefully. */
+  isFinishing?: true;
+  /** If it runs a proxy: a request for each of its sites. */
+  routes?: readonly ProxyRoute[];
   /** True while a generic stand-in runs in place of the image's software. */
   standIn?: true;
   /** The ports on which that stand-in listens. */

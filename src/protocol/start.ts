@@ -153,6 +153,11 @@ export interface Start {
   endlessJoins?: boolean;
   /** A user's own page stays a stand-in. Work that was saved before such pages were served gets this when it is opened. */
   noOwnPages?: boolean;
+  /**
+   * Every stop signal cuts a server's requests, and `ab -k` in a container connects anew for each request. Work that was
+   * saved while they did gets this when it is opened.
+   */
+  briefConnections?: boolean;
   /** The only images outside the catalogue that a registry has before any is pushed. Absent: all, as stand-ins. */
   standIns?: readonly string[];
   provisions?: Provisions;

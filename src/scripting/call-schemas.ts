@@ -186,6 +186,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
       }),
       timeoutMs: timeout,
       hold: v.optional(flag),
+      idleMs: v.optional(timeout),
       firstAddressOnly: v.optional(flag),
     }),
   },

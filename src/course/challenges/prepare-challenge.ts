@@ -7,6 +7,7 @@ import {
   type Decisions,
   ENGINE_VERSION,
   FAILING_JOINS_VERSION,
+  LASTING_CONNECTIONS_VERSION,
   type Outcome,
   OWN_PAGES_VERSION,
   STRICT_JOINS_VERSION,
@@ -52,6 +53,7 @@ export async function prepareChallenge(
     ...(engine < STRICT_JOINS_VERSION && { lenientJoins: true }),
     ...(engine < OWN_PAGES_VERSION && { noOwnPages: true }),
     ...(engine < FAILING_JOINS_VERSION && { endlessJoins: true }),
+    ...(engine < LASTING_CONNECTIONS_VERSION && { briefConnections: true }),
   };
   const { start, travel, files } = await openCluster(challenge, platform, onProgress, timeoutMs, decisions, marks);
   const { world, recording } = travel.branch;
@@ -75,7 +77,7 @@ export async function openCluster(
   onProgress: OnProgress,
   timeoutMs: number,
   decisions?: Decisions,
-  marks: Pick<Start, 'lenientJoins' | 'noOwnPages' | 'endlessJoins'> = {},
+  marks: Pick<Start, 'lenientJoins' | 'noOwnPages' | 'endlessJoins' | 'briefConnections'> = {},
 ): Promise<{ start: Start; travel: TimeTravel; files: SavedFiles }> {
   if (moment === undefined) {
     const start = { ...written, ...marks, ...(decisions && { decisions }) };

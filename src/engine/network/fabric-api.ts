@@ -28,6 +28,8 @@ export interface FlowRequest {
   readonly timeout: Micros;
   /** Keeps the connection open after the answer. */
   readonly hold?: boolean;
+  /** A held connection ends when it has been idle for this long, or for as long as its server keeps it. Absent: never. */
+  readonly idleLimit?: Micros | undefined;
   /** Tries only the first address of a name. By default the next one is tried if one is unreachable. */
   readonly firstAddressOnly?: boolean;
   /** Emits an event for each hop. An untraced flow takes the same route but is only counted. */
@@ -36,6 +38,8 @@ export interface FlowRequest {
   readonly isOwn?: boolean;
   /** The client's flow whose request a proxy passes on with this one. */
   readonly relays?: number | undefined;
+  /** The part of that proxy's configuration which chose the target. */
+  readonly rule?: string | undefined;
   /** Records the hops of an untraced flow, without emitting events or changing its timing. */
   readonly sampled?: boolean;
   readonly reply: ReplyTo | null;

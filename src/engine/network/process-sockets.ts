@@ -49,6 +49,7 @@ export function processNetwork(
   return {
     sockets: (container) => socketsOf(kernel, fabric, node, container),
     resume: (connection, work, startedAt) => fabric.resume(connection, work, startedAt),
+    isServing: ({ id }) => fabric.isServing(id),
     info: (container) => networkInfoOf(node, container, host),
     listening: ({ id }) => {
       const sandbox = node.sandboxOf(id);
@@ -84,6 +85,7 @@ function socketsOf(
         hold: options.hold ?? false,
         firstAddressOnly: options.firstAddressOnly ?? false,
         relays: options.relays,
+        rule: options.rule,
         traced: fabric.tracing || isTyped(holder, token),
         isOwn: isOwn(holder, token),
         reply: { kind: KIND, machine, token, container },

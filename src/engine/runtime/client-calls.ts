@@ -24,6 +24,7 @@ export function callResultOf(result: FlowResult): CallResult {
     remote,
     local,
     servedBy: servedBy && { machine: servedBy.machine, container: servedBy.container },
+    ...(result.hadCost && { hadCost: true }),
     flow,
     ...times,
     ...triedOf(result),

@@ -96,6 +96,7 @@ export class ContainerFiles {
   private readonly now: Micros;
   private readonly imageFiles: ImageFiles;
   private isUsers = false;
+  private observer: ((path: string) => void) | null = null;
 
   constructor(container: FileOwner, mounted: MountedTrees, now: Micros, imageFiles: ImageFiles) {
     this.container = container;
@@ -111,6 +112,12 @@ export class ContainerFiles {
   /** Marks the files that are written through this view from now on as the user's. */
   asUser(): this {
     this.isUsers = true;
+    return this;
+  }
+
+  /** From now on, reports each path of the container's own layer that this view is about to change, or tests for that. */
+  onChange(observer: (path: string) => void): this {
+    this.observer = observer;
     return this;
   }
 
@@ -357,7 +364,9 @@ export class ContainerFiles {
   private writable(full: string): TreePath | null {
     const location = this.locate(full);
     const isGivenFolder = full === '/run/secrets' && this.given().length > 0;
-    return this.givenFile(full) || isGivenFolder || location.readOnly ? null : location;
+    if (this.givenFile(full) || isGivenFolder || location.readOnly) return null;
+    if (location.tree === this.container.files) this.observer?.(full);
+    return location;
   }
 
   /** Returns true for the image's directories, mount points and the parents of files. */

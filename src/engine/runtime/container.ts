@@ -247,6 +247,8 @@ export interface ProcessState {
   stdin: boolean;
   /** True once it is exiting and receives no more messages. */
   ending: boolean;
+  /** True once it has got a signal to stop gracefully. It then accepts no connection, and finishes its requests. */
+  isFinishing?: true;
   /** True once it has been told that it waits for an NFS server. */
   stalled?: true;
   /** The connections it has opened, which are closed when it exits. */

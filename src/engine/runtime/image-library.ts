@@ -4,6 +4,8 @@
  */
 
 import type { Visit } from '../../docker/behaviour/visits.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { ProxyRoute } from '../../protocol/proxy-route.ts';
 import type { HeldData, VolumeContents } from '../../protocol/snapshot.ts';
 import type { ExampleName, StartRequest } from '../../protocol/start.ts';
 import type { Service } from '../store/objects.ts';
@@ -67,6 +69,12 @@ export interface ImageLibrary {
   runsStandIn(container: Container): boolean;
   /** Returns the source file of the user's own page, if the container serves one. */
   ownPageOf(container: Container): string | undefined;
+  /** Returns true if the container's server finishes its requests before it acts on this signal. */
+  finishesOn(container: Container, image: Image | undefined, signal: string): boolean;
+  /** Returns how long the container's server keeps an idle HTTP connection, or undefined if it sets no known limit. */
+  keepAliveOf(container: Container, image: Image | undefined): Micros | undefined;
+  /** Lists a request for each site, if the container runs a proxy. */
+  routesOf(container: Container): ProxyRoute[] | undefined;
   /** Returns true if the health check that has just failed could only pass with the image's real software. */
   excusesCheck(container: Container): boolean;
   /** Counts the user's data in the files of a volume. */

@@ -33,6 +33,10 @@ export interface ProcessesHost {
   readonly inference: WiringSource | undefined;
   /** The value of `Start.noOwnPages`. */
   readonly noOwnPages?: boolean | undefined;
+  /** The value of `Start.briefConnections`. */
+  readonly briefConnections?: boolean | undefined;
+  /** Returns true if the container's server finishes its requests before it acts on this signal. */
+  finishesOn(container: Container, signal: string): boolean;
   allocate(container: Container, bytes: number, isExec: boolean): boolean;
   architecture(): string;
   written(container: Container, process: ProcessState, stream: 'stdout' | 'stderr', text: string): void;
@@ -172,6 +176,10 @@ export class ProcessContext implements ProgramContext {
 
   get noOwnPages(): boolean | undefined {
     return this.services.host.noOwnPages;
+  }
+
+  get briefConnections(): boolean | undefined {
+    return this.services.host.briefConnections;
   }
 
   servesOwnPage(): void {

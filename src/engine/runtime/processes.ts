@@ -18,6 +18,9 @@ import { type IncomingRequest, textResponse } from './sockets.ts';
 
 /** How often a process that waits for an NFS server tries again. */
 const STALL_TIME = milliseconds(1000);
+/** The kind of the timer with which a stopping server looks for unanswered requests, and its interval. */
+const FINISH = 'finish-requests';
+const FINISH_TIME = milliseconds(50);
 
 export class Processes {
   private readonly kernel: Kernel;
@@ -97,6 +100,8 @@ export class Processes {
     }
     if (message.kind === 'request') {
       const { incoming } = message;
+      if (incoming.request.keepAlive && container.processes[0]?.isFinishing)
+        return this.network.sockets(container).hangUp(incoming.connection);
       const isQueued =
         incoming.request.connectOnly !== true && this.host.cpu.take(container, { incoming }, incoming.connection);
       return isQueued ? undefined : this.request(container, incoming);
@@ -170,7 +175,7 @@ export class Processes {
     return STALL_TIME;
   }
 
-  /** Handles a process's timer (`NUMBER/KIND`) or its exit (`NUMBER/exit/CODE`). */
+  /** Handles a process's timer (`NUMBER/KIND`), its graceful stop (`NUMBER/finish-requests/SIGNAL`) or its exit (`NUMBER/exit/CODE`). */
   timer(id: string, run: number, kind: string): void {
     const [number = '', ...rest] = kind.split('/');
     const container = this.host.find(id);
@@ -185,6 +190,7 @@ export class Processes {
       if (rest[0] === EXIT) this.end(container, process, Number(rest[1]));
       return;
     }
+    if (rest[0] === FINISH) return this.finish(container, rest[1]!);
     this.run(
       container,
       process,
@@ -206,8 +212,30 @@ export class Processes {
     this.kernel.schedule(delay, 'runtime.timer', this.machine, { machine: this.machine, id, run, kind });
   }
 
-  /** Sends a signal other than KILL to the main process. Under an init process, an unhandled signal terminates it. */
+  /** Sends a signal other than KILL to the main process. */
   signal(container: Container, signal: string): void {
+    if (this.host.finishesOn(container, signal)) this.finish(container, signal);
+    else this.handleSignal(container, signal);
+  }
+
+  /**
+   * Holds the signal of a graceful stop back until the server has answered its requests.
+   * Simplified: only the grace period limits that time, and an open WebSocket is not waited for.
+   */
+  private finish(container: Container, signal: string): void {
+    const [main] = container.processes;
+    if (!main) return;
+    if (this.network.isServing?.(container)) {
+      main.isFinishing = true;
+      return this.setTimer(container, `${main.number}/${FINISH}/${signal}`, FINISH_TIME);
+    }
+    this.handleSignal(container, signal);
+    // A script goes on after its server has ended, and may start another.
+    if (!main.ending) delete main.isFinishing;
+  }
+
+  /** Under an init process, an unhandled signal terminates the program. */
+  private handleSignal(container: Container, signal: string): void {
     this.run(container, container.processes[0], (program, context, state) => {
       const number = fatalSignalNumber(signal);
       const isTaken = program.signal(context, state, signal);

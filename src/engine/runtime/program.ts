@@ -6,6 +6,7 @@
 
 import type { Micros } from '../../protocol/events.ts';
 import type { HostNetworkInfo } from '../../protocol/network-call.ts';
+import type { ProxyRoute } from '../../protocol/proxy-route.ts';
 import type { HeldData } from '../../protocol/snapshot.ts';
 import type { Random } from '../kernel/random.ts';
 import type { StoreReader } from '../store/store.ts';
@@ -86,6 +87,8 @@ export interface ProgramContext {
   servesOwnPage?(): void;
   /** The value of `Start.noOwnPages`. */
   readonly noOwnPages?: boolean | undefined;
+  /** The value of `Start.briefConnections`. */
+  readonly briefConnections?: boolean | undefined;
   /**
    * The container's files, including mounts. Relative paths start at `config.workingDir`. Access to an NFS mount whose
    * server is lost throws `MountStalled`.
@@ -153,6 +156,10 @@ export interface Program<State = unknown> {
   holds?(state: State): HeldData | undefined;
   /** Counts its records for the comparison with the next task of its slot, without changing anything. */
   records?(state: State): ServerRecords | undefined;
+  /** Returns how long its configuration keeps an idle HTTP connection, if it says so. */
+  keepAlive?(state: State): Micros | undefined;
+  /** Lists a request for each site of a proxy, without changing anything. */
+  routes?(state: State): ProxyRoute[] | undefined;
   timer?(context: ProgramContext, state: State, kind: string): void;
   /** Handles a request on a listening port. The program answers with `sockets.respond`. */
   request?(context: ProgramContext, state: State, incoming: IncomingRequest): void;
@@ -195,6 +202,8 @@ export interface ProcessNetwork {
   sockets(container: Container): Omit<Sockets, 'listen' | 'unlisten'>;
   /** Runs `work` as the handling of a connection's last message, so that its calls belong to that request. */
   resume?(connection: number, work: () => void, startedAt?: Micros): void;
+  /** Returns true while a client waits for the container's answer to a request that it has received. */
+  isServing?(container: Container): boolean;
   /** Returns the container's interfaces and name server. */
   info(container: Container): NetworkInfo;
   /** Returns only that part of `info`, which costs much less. */

@@ -47,6 +47,8 @@ export interface RuntimeHost {
   readonly dataLedger?: DataLedger;
   /** The value of `Start.noOwnPages`. */
   readonly noOwnPages?: boolean | undefined;
+  /** The value of `Start.briefConnections`. */
+  readonly briefConnections?: boolean | undefined;
   readonly outside: OutsideStorage;
   /** Returns the store of this machine's manager, if it has one. */
   swarmStore?(): StoreReader | null;

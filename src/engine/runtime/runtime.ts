@@ -156,6 +156,9 @@ export class Runtime {
       pushed: () => Object.keys(state.registry.pushed),
       inference: host.inference,
       noOwnPages: host.noOwnPages,
+      briefConnections: host.briefConnections,
+      finishesOn: (container, signal) =>
+        !host.briefConnections && host.library.finishesOn(container, this.images.ofContainer(container), signal),
       swarmStore: () => host.swarmStore?.() ?? null,
       written: (container, process, stream, text) => this.written(container, process, stream, text),
       ended: (container, process, code) => this.processEnded(container, process, code),
@@ -425,6 +428,12 @@ export class Runtime {
       container.stopping = { signal: `SIG${signalName(signal)}`, since: now, killAt: now + wait };
     this.signal(container, signal);
     if (container.state === 'running') this.schedule(wait, 'runtime.grace-over', { id, run: container.run });
+  }
+
+  /** Returns how long the container's server keeps an idle HTTP connection, or undefined if it sets no known limit. */
+  keepAliveOf(id: string): Micros | undefined {
+    const container = this.state.containers.get(id);
+    return container && this.library.keepAliveOf(container, this.images.ofContainer(container));
   }
 
   /** Cancels a start in progress. */

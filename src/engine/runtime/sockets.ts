@@ -65,6 +65,8 @@ export type FlowResult =
       readonly local: { readonly address: string; readonly port: number };
       /** Container that answered. */
       readonly servedBy: { readonly machine: string; readonly container: string; readonly task: string | null } | null;
+      /** The server, or one that it called, spent CPU time on the request. */
+      readonly hadCost?: true;
       readonly took: Micros;
       /** How long the handshake took, if it was completed. */
       readonly connectedAfter?: Micros | null;
@@ -140,6 +142,8 @@ export interface ConnectOptions {
   readonly firstAddressOnly?: boolean;
   /** A proxy names the connection whose request it passes on. Only the captions depend on it. */
   readonly relays?: number;
+  /** The part of that proxy's configuration which chose the target. */
+  readonly rule?: string | undefined;
 }
 
 /** The sockets that a program has: part of its context. */

@@ -30,9 +30,14 @@ export function containerViews(
     const isStandIn = library.runsStandIn(container);
     const ownPage = library.ownPageOf(container);
     const holds = keep(shown?.holds, library.heldBy(container));
+    const routes = keep(shown?.routes, library.routesOf(container));
     const isCurrent =
-      shown && shown.ownPage === ownPage && shown.holds === holds && describes(shown, container, isStandIn);
-    views.push(isCurrent ? shown : containerView(container, isStandIn, { ownPage, holds }));
+      shown &&
+      shown.ownPage === ownPage &&
+      shown.holds === holds &&
+      shown.routes === routes &&
+      describes(shown, container, isStandIn);
+    views.push(isCurrent ? shown : containerView(container, isStandIn, { ownPage, holds, routes }));
   }
   return keepList(known, views);
 }
@@ -40,7 +45,11 @@ export function containerViews(
 function containerView(
   container: Container,
   isStandIn: boolean,
-  { ownPage, holds }: { ownPage: string | undefined; holds: HeldData | undefined },
+  {
+    ownPage,
+    holds,
+    routes,
+  }: { ownPage: string | undefined; holds: HeldData | undefined; routes: ContainerView['routes'] },
 ): ContainerView {
   const { id, config, state, exitCode, taskId, startedAt, finishedAt } = container;
   const stopping = stoppingOf(container);
@@ -61,12 +70,14 @@ function containerView(
     ...(container.oomKilled && exitCode === 137 && { isOutOfMemory: true }),
     ...healthOf(container),
     ...(stopping && { stopping }),
+    ...(container.processes[0]?.isFinishing && { isFinishing: true }),
     ...composeOf(config.labels),
     ...(taskId === null && strayOptionIn(config.command)),
     ...behaviourView(container, isStandIn),
     ...(ownPage && { ownPage }),
     ...(container.wasOverloaded && { wasOverloaded: true }),
     ...(holds && { holds }),
+    ...(routes && { routes }),
   };
 }
 
@@ -95,6 +106,7 @@ function describes(view: ContainerView, container: Container, isStandIn: boolean
     view.probes?.join() === probes?.join() &&
     view.failedCheck?.output === failedCheck?.output &&
     view.stopping?.killAt === stoppingOf(container)?.killAt &&
+    view.isFinishing === container.processes[0]?.isFinishing &&
     view.name === container.config.name
   );
 }

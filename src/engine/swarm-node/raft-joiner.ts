@@ -90,6 +90,8 @@ export class RaftJoiner {
     // Only `docker swarm join` gives up. The daemon keeps restarting the manager of a promoted node.
     if (!reply.ok && reply.message === UNREACHABLE && this.state.pending?.kind === 'join' && !this.node.endlessJoins)
       return this.io.schedule(STOP_TIME, 'swarm.raft-refused', { message: UNREACHABLE_TEXT });
+    const isUnreachable = !reply.ok && reply.message === UNREACHABLE && this.state.localState === 'active';
+    this.state.promotionError = isUnreachable ? UNREACHABLE_TEXT : undefined;
     if (!reply.ok) return this.io.schedule(RETRY, 'swarm.join-raft', {});
     this.node.stopManager();
     this.state.joinIncarnation = '';

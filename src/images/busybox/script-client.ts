@@ -49,6 +49,7 @@ function clientIo(
     flavour: 'busybox',
     nowMs: context.now / 1000,
     user: context.config.user,
+    briefConnections: context.briefConnections,
     facts: { interfaces, nameserver, listening },
     stdin,
     isTerminal: false,

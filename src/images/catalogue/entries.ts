@@ -7,7 +7,7 @@
  *   postgres 17, python 3.13, rabbitmq 4, redis 7.2 and wordpress.
  * - From their makers: adminer 5, caddy 2, dockersamples/visualizer, mariadb 11, nextcloud 34, nginx 1.29, node 22,
  *   prom/node-exporter, prom/prometheus, registry 2 and 3, traefik 3 and traefik/whoami.
- * All other entries are unverified: a language model wrote them from memory.
+ * All other entries are unverified: a language model wrote them from memory. So are `finishesOn` and `keepAlive`, except for nginx.
  *
  * Simplified: no entry has a working directory or a health check. Every postgres tag has its volume at
  * `/var/lib/postgresql/data`, where the real one is `/var/lib/postgresql` from version 18. Every mariadb tag has the `mysql*`
@@ -35,6 +35,10 @@ export interface CatalogueEntry {
   user?: string;
   /** `STOPSIGNAL`, if it is not `SIGTERM`. */
   stopSignal?: string;
+  /** The signals on which its server finishes its requests before it exits. Any other stop cuts them. */
+  finishesOn?: string;
+  /** Seconds for which its server keeps an idle HTTP connection. Absent: for as long as the client does. */
+  keepAlive?: number;
   /** Executables in addition to the base's and those of `run`. A `?` marks one that `alpine` and `slim` tags lack. */
   tools?: string;
   /** Architectures, if it is not built for both `amd64` and `arm64`. */
@@ -55,19 +59,23 @@ const ENTRY = 'docker-entrypoint.sh';
 const NGINX = "/docker-entrypoint.sh | nginx -g 'daemon off;'";
 const BUILD_TOOLS = 'curl? wget? git? ps? gcc? make? openssl? python3?';
 const PHP_TOOLS = 'curl php openssl gcc? make?';
+const NGINX_SERVER = { finishesOn: 'SIGQUIT', keepAlive: 65 } as const;
+const APACHE_SERVER = { stopSignal: 'SIGWINCH', finishesOn: 'SIGWINCH', keepAlive: 5 } as const;
+const NODE_SERVER = { keepAlive: 5 } as const;
 /** An application on `php:apache`. Its `fpm` tags are in `TAG_VARIANTS`. */
 const PHP = {
   base: 'debian',
   ports: '80',
-  stopSignal: 'SIGWINCH',
+  ...APACHE_SERVER,
   tools: `${PHP_TOOLS} ps`,
   memory: 48,
 } as const;
-const PHP_FPM = { program: '', ports: '9000', stopSignal: 'SIGQUIT', http: false } as const;
+const PHP_FPM = { program: '', ports: '9000', stopSignal: 'SIGQUIT', finishesOn: 'SIGQUIT', http: false } as const;
 const HAPROXY: CatalogueEntry = {
   base: 'debian',
   run: `${ENTRY} | haproxy -f /usr/local/etc/haproxy/haproxy.cfg`,
   program: 'haproxy',
+  finishesOn: 'SIGUSR1',
   size: 105,
   memory: 8,
 };
@@ -118,6 +126,7 @@ const VISUALIZER: CatalogueEntry = {
   base: 'alpine',
   run: '/sbin/tini -- | node server.js',
   program: 'visualizer',
+  ...NODE_SERVER,
   ports: '8080',
   tools: 'npm',
   platforms: 'amd64',
@@ -128,6 +137,7 @@ const VOTE: CatalogueEntry = {
   base: 'debian',
   run: 'gunicorn app:app -b 0.0.0.0:80 --log-file - --access-logfile - --workers 4 --keep-alive 0',
   program: 'vote',
+  finishesOn: 'SIGTERM',
   ports: '80',
   tools: 'curl python python3 pip',
   size: 137,
@@ -144,6 +154,7 @@ const VOTE_RESULT: CatalogueEntry = {
   base: 'debian',
   run: 'node server.js',
   program: 'vote-result',
+  ...NODE_SERVER,
   ports: '80',
   tools: 'curl npm',
   size: 250,
@@ -162,20 +173,37 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     executables: 'nginx nginx-debug',
     ports: '80',
     stopSignal: 'SIGQUIT',
+    ...NGINX_SERVER,
     tools: 'curl envsubst openssl? nginx-debug nslookup',
     lastMajor: 1,
     size: 192,
     memory: 4,
   },
-  'embair/swarm-demo': { base: 'alpine', run: 'node server.js', ports: '8080', tools: 'npm', size: 96, memory: 24 },
-  'student/blog-app': { base: 'alpine', run: 'node server.js', ports: '3000', tools: 'npm', size: 164, memory: 24 },
+  'embair/swarm-demo': {
+    base: 'alpine',
+    run: 'node server.js',
+    ports: '8080',
+    ...NODE_SERVER,
+    tools: 'npm',
+    size: 96,
+    memory: 24,
+  },
+  'student/blog-app': {
+    base: 'alpine',
+    run: 'node server.js',
+    ports: '3000',
+    ...NODE_SERVER,
+    tools: 'npm',
+    size: 164,
+    memory: 24,
+  },
   httpd: {
     base: 'debian',
     run: 'httpd-foreground',
     program: 'httpd',
     executables: 'httpd-foreground httpd',
     ports: '80',
-    stopSignal: 'SIGWINCH',
+    ...APACHE_SERVER,
     env: 'HTTPD_PREFIX=/usr/local/apache2',
     tools: 'apachectl htpasswd ab openssl?',
     lastMajor: 2,
@@ -260,6 +288,8 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     base: 'alpine',
     run: '/entrypoint.sh | traefik',
     program: 'traefik',
+    finishesOn: 'SIGTERM SIGINT',
+    keepAlive: 180,
     ports: '80',
     lastMajor: 4,
     size: 190,
@@ -310,7 +340,7 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     lastMajor: 3,
     size: 1000,
   },
-  node: { base: 'debian', run: `${ENTRY} | node`, tools: `npm npx yarn ${BUILD_TOOLS}`, size: 1100 },
+  node: { base: 'debian', run: `${ENTRY} | node`, ...NODE_SERVER, tools: `npm npx yarn ${BUILD_TOOLS}`, size: 1100 },
   php: { base: 'debian', run: 'docker-php-entrypoint | php -a', tools: PHP_TOOLS, size: 500 },
   ruby: { base: 'debian', run: 'irb', env: 'LANG=C.UTF-8', tools: `ruby gem bundle ${BUILD_TOOLS}`, size: 990 },
   golang: { base: 'debian', run: 'bash', env: 'GOPATH=/go', tools: `go ${BUILD_TOOLS}`, size: 820 },
@@ -346,6 +376,7 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     base: 'alpine',
     run: 'caddy run --config /etc/caddy/Caddyfile --adapter caddyfile',
     ports: '80 443 443/udp 2019',
+    finishesOn: 'SIGTERM SIGINT',
     env: 'XDG_CONFIG_HOME=/config XDG_DATA_HOME=/data',
     tools: 'curl',
     size: 50,
@@ -373,7 +404,15 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     memory: 64,
     startup: 3,
   },
-  'docker/getting-started': { base: 'alpine', run: NGINX, ports: '80', tools: 'curl', size: 47, memory: 4 },
+  'docker/getting-started': {
+    base: 'alpine',
+    run: NGINX,
+    ...NGINX_SERVER,
+    ports: '80',
+    tools: 'curl',
+    size: 47,
+    memory: 4,
+  },
   'dockercloud/hello-world': {
     base: 'alpine',
     run: '/bin/sh -c /run.sh',
@@ -569,7 +608,7 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     startup: 10,
   },
   nextcloud: { ...PHP, run: '/entrypoint.sh | apache2-foreground', volumes: '/var/www/html', size: 1300, startup: 5 },
-  'nginxdemos/hello': { base: 'alpine', run: NGINX, ports: '80', tools: 'curl', size: 42, memory: 4 },
+  'nginxdemos/hello': { base: 'alpine', run: NGINX, ...NGINX_SERVER, ports: '80', tools: 'curl', size: 42, memory: 4 },
   odoo: {
     base: 'ubuntu',
     run: '/entrypoint.sh | odoo',
@@ -712,7 +751,7 @@ export const TAG_VARIANTS: readonly (readonly [string, RegExp, Partial<Catalogue
   [
     'embair/swarm-demo',
     /^api-gateway(-v\d+)?$/,
-    { run: "nginx -g 'daemon off;'", program: 'demo-gateway', ports: '80' },
+    { run: "nginx -g 'daemon off;'", program: 'demo-gateway', ports: '80', ...NGINX_SERVER },
   ],
   ['embair/swarm-demo', /^customers(-v\d+)?$/, { program: 'demo-customers' }],
   ['embair/swarm-demo', /^invoices(-v\d+)?$/, { program: 'demo-invoices' }],
@@ -728,7 +767,7 @@ export const TAG_VARIANTS: readonly (readonly [string, RegExp, Partial<Catalogue
     {
       run: 'docker-php-entrypoint | apache2-foreground',
       ports: '80',
-      stopSignal: 'SIGWINCH',
+      ...APACHE_SERVER,
       tools: `${PHP_TOOLS} ps`,
     },
   ],

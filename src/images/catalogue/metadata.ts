@@ -2,6 +2,7 @@
 
 import { seconds } from '../../engine/kernel/time.ts';
 import type { Image } from '../../engine/runtime/container.ts';
+import { signalName } from '../../engine/runtime/signals.ts';
 import { memoized } from '../../lib/memoized.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { type CatalogueEntry, type ImageBase, MODELLED_IMAGES, SERVER_IMAGES, TAG_VARIANTS } from './entries.ts';
@@ -21,6 +22,9 @@ export interface ImageMetadata {
   user: string;
   /** Empty for the default. */
   stopSignal: string;
+  /** Names without `SIG`. */
+  finishesOn: readonly string[];
+  keepAlive: Micros | undefined;
   tools: readonly string[];
   /** Linux architectures, as image manifests spell them. */
   platforms: readonly string[];
@@ -88,6 +92,11 @@ export function programOfExecutable(path: string): string | undefined {
   return EXECUTABLES.get(path) ?? EXECUTABLES.get(path.slice(path.lastIndexOf('/') + 1));
 }
 
+/** Returns the metadata of the first repository whose server this program plays. */
+export function metadataOfProgram(name: string): ImageMetadata | undefined {
+  return [...KNOWN.values()].find(({ program }) => program === name);
+}
+
 /** Repositories that are known by name. */
 export function knownRepositories(): string[] {
   return [...KNOWN.keys()];
@@ -111,6 +120,8 @@ function expand(entry: CatalogueEntry): ImageMetadata {
     env: words(entry.env),
     user: entry.user ?? '',
     stopSignal: entry.stopSignal ?? '',
+    finishesOn: words(entry.finishesOn).map(signalName),
+    keepAlive: entry.keepAlive === undefined ? undefined : seconds(entry.keepAlive),
     tools: words(entry.tools),
     platforms: words(entry.platforms ?? 'amd64 arm64'),
     lastMajor: entry.lastMajor ?? Number.POSITIVE_INFINITY,

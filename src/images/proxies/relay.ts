@@ -11,6 +11,8 @@ import type { Micros } from '../../protocol/events.ts';
 /** A request that waits for its upstream. Each proxy adds what it needs to retry and to answer. */
 export interface Exchange {
   readonly incoming: IncomingRequest;
+  /** The part of the configuration that chose the upstream, for the captions. */
+  rule?: string | undefined;
 }
 
 export interface RelayState<Waiting extends Exchange> {
@@ -51,6 +53,7 @@ export function forward<Waiting extends Exchange>(
     timeout,
     hold,
     relays: connection,
+    rule: exchange.rule,
   });
   if (hold) state.tunnels[connection] = { upstream, tls: request.tls };
 }

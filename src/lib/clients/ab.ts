@@ -1,12 +1,13 @@
 /**
  * `ab` (ApacheBench) sends a number of HTTP requests, several at a time, and reports how long they took.
  * Source of the report's layout: ApacheBench 2.3.
- * Simplified: each request has its own connection, also with `-k`. There is no HTTPS and no table of connection times.
+ * Simplified: there is no HTTPS and no table of connection times.
  */
 import type { CallRequest, CallResult } from '../../protocol/network-call.ts';
 import { type ParsedOptions, readOptions } from '../text/getopt.ts';
 import { type Client, type ClientIo, leniencyOf, refuse, tcpCall } from './client.ts';
 import { parseUrl } from './http.ts';
+import { type ConnectionPool, emptyPool, release, sendPooled, settle, staysOpen } from './keep-alive.ts';
 
 interface AbState {
   host: string;
@@ -18,6 +19,8 @@ interface AbState {
   quiet: boolean;
   /** `-l`: a response of another length than the first is not a failure. */
   acceptsAnyLength: boolean;
+  /** With `-k`, each of the concurrent clients keeps a connection of its own. */
+  pools: ConnectionPool[] | null;
   startedMs: number;
   sent: number;
   completed: number;
@@ -26,12 +29,19 @@ interface AbState {
   first: { server: string; length: number } | null;
   otherLengths: number;
   non2xx: number;
+  /** The responses after which the connection stayed open. */
+  kept: number;
+  /** A task has spent CPU time on one of the requests. */
+  hadCost: boolean;
 }
 
 const USAGE = 'Usage: ab [-klq] [-n REQUESTS] [-c CONCURRENCY] [-s SECONDS] [-p FILE] [-T TYPE] [-H HEADER] URL/PATH';
 /** EINVAL, the exit status for bad arguments. */
 const INVALID = 22;
 const MAX_CONCURRENCY = 20_000;
+const FREE_REQUESTS = `swarmscope: these requests cost no CPU time, so "Requests per second" means nothing.
+Give the service a cost first, as in: docker service update --label-add swarmscope.cpu=10ms SERVICE
+`;
 const PERCENTILES = [50, 66, 75, 80, 90, 95, 98, 99, 100];
 
 /** The message and exit status for each reason that a request fails. */
@@ -53,10 +63,16 @@ export const ab: Client<AbState> = {
     const state = read.ok ? initialState(io, read.options) : `invalid option ${read.error.option}`;
     if (typeof state === 'string') return refuse(io, `ab: ${state}\n${USAGE}`, INVALID);
     io.write('stdout', `This is ApacheBench, Version 2.3\n\nBenchmarking ${state.host} (be patient)\n`);
-    for (let slot = 0; slot < state.concurrency; slot++) send(io, state, `request-${slot}`);
+    for (let slot = 0; slot < state.concurrency; slot++) send(io, state, slot);
     return state;
   },
   answered(io, state, token, result) {
+    const slot = slotOf(token);
+    const pool = state.pools?.[slot];
+    const isReused = pool?.reused === token;
+    if (pool) settle(io, pool, token, result);
+    // The server may have closed the connection before it saw the request.
+    if (!result.ok && isReused && result.reason === 'connection reset') return ask(io, state, slot);
     if (!result.ok) {
       const [message, code] = FAILURES[result.reason];
       if (state.completed > 0) io.write('stdout', `Total of ${state.completed} requests completed\n`);
@@ -67,14 +83,22 @@ export const ab: Client<AbState> = {
     const step = Math.max(100, Math.floor(state.total / 10));
     if (!state.quiet && state.total > 150 && state.completed % step === 0)
       io.write('stderr', `Completed ${state.completed} requests\n`);
-    if (state.sent < state.total) send(io, state, token);
+    if (state.sent < state.total) send(io, state, slot);
     else if (state.completed === state.total) {
-      io.write('stdout', report(state, io.nowMs));
+      printReport(io, state);
+      if (state.pools) hangUp(io, state);
       io.exit(0);
     }
   },
+  closed(io, state, token) {
+    const pool = state.pools?.[slotOf(token)];
+    if (!pool) return;
+    release(io, pool, token);
+    if (pool.reused === token) ask(io, state, slotOf(token));
+  },
   interrupted(io, state) {
-    if (state.completed > 0) io.write('stdout', report(state, io.nowMs));
+    if (state.completed > 0) printReport(io, state);
+    if (state.pools) hangUp(io, state);
   },
 };
 
@@ -97,6 +121,8 @@ function initialState(io: ClientIo, options: ParsedOptions): AbState | string {
   const body = file === null ? '' : io.readFile(file);
   if (body === null) return `Could not open POST data file (${file}): No such file or directory`;
   const given: Record<string, string> = { Host: url.authority, 'User-Agent': 'ApacheBench/2.3' };
+  const keepsAlive = options.has('k') && !io.briefConnections;
+  if (keepsAlive) given.Connection = 'Keep-Alive';
   if (file !== null) given['Content-Type'] = options.value('T') ?? 'text/plain';
   for (const header of options.values('H')) given[header.split(':')[0]!] = header.slice(header.indexOf(':') + 1).trim();
   const { Host: host = '', ...headers } = given;
@@ -109,6 +135,7 @@ function initialState(io: ClientIo, options: ParsedOptions): AbState | string {
     timeoutMs,
     quiet: options.has('q'),
     acceptsAnyLength: options.has('l'),
+    pools: keepsAlive ? Array.from({ length: concurrency }, (_, slot) => emptyPool(`request-${slot}`)) : null,
     startedMs: io.nowMs,
     sent: 0,
     completed: 0,
@@ -116,26 +143,45 @@ function initialState(io: ClientIo, options: ParsedOptions): AbState | string {
     first: null,
     otherLengths: 0,
     non2xx: 0,
+    kept: 0,
+    hadCost: false,
   };
 }
 
-function send(io: ClientIo, state: AbState, token: string): void {
-  const { host, port, request, timeoutMs } = state;
+/** A token is `request-SLOT`, to which a pool adds the number of its connection. */
+const slotOf = (token: string): number => Number(token.split('-')[1]);
+
+function send(io: ClientIo, state: AbState, slot: number): void {
   state.sent++;
-  io.connect(token, tcpCall(host, port, request, timeoutMs));
+  ask(io, state, slot);
 }
 
-function hangUp(io: ClientIo, { concurrency }: AbState): void {
-  for (let slot = 0; slot < concurrency; slot++) io.close(`request-${slot}`);
+function ask(io: ClientIo, { host, port, request, timeoutMs, pools }: AbState, slot: number): void {
+  const call = tcpCall(host, port, request, timeoutMs);
+  if (pools) sendPooled(io, pools[slot]!, host, call, true);
+  else io.connect(`request-${slot}`, call);
 }
 
-function record(state: AbState, { response, tookMs }: Extract<CallResult, { ok: true }>): void {
+function hangUp(io: ClientIo, { concurrency, pools }: AbState): void {
+  if (pools) for (const { token } of pools.flatMap(({ held }) => held)) io.close(token);
+  else for (let slot = 0; slot < concurrency; slot++) io.close(`request-${slot}`);
+}
+
+function record(state: AbState, result: Extract<CallResult, { ok: true }>): void {
+  const { response, tookMs } = result;
+  if (staysOpen(result)) state.kept++;
+  if (result.hadCost) state.hadCost = true;
   state.first ??= { server: response.headers.Server ?? '', length: response.body.length };
   state.completed++;
   const duration = Math.round(tookMs);
   state.durations[duration] = (state.durations[duration] ?? 0) + 1;
   if (!state.acceptsAnyLength && response.body.length !== state.first.length) state.otherLengths++;
   if (response.status < 200 || response.status > 299) state.non2xx++;
+}
+
+function printReport(io: ClientIo, state: AbState): void {
+  io.write('stdout', report(state, io.nowMs));
+  if (!state.hadCost) io.write('stderr', FREE_REQUESTS);
 }
 
 function report(state: AbState, nowMs: number): string {
@@ -157,6 +203,7 @@ function report(state: AbState, nowMs: number): string {
     row('Failed requests', otherLengths),
     ...(otherLengths > 0 ? [`   (Connect: 0, Receive: 0, Length: ${otherLengths}, Exceptions: 0)`] : []),
     ...(non2xx > 0 ? [row('Non-2xx responses', non2xx)] : []),
+    ...(state.pools ? [row('Keep-Alive requests', state.kept)] : []),
     row('Requests per second', `${((completed * 1000) / elapsedMs).toFixed(2)} [#/sec] (mean)`),
     row('Time per request', `${((elapsedMs * concurrency) / completed).toFixed(3)} [ms] (mean)`),
     '',

@@ -22,6 +22,8 @@ export interface ClientIo {
   readonly nowMs: number;
   /** In a container, the process's `USER[:GROUP]`. */
   readonly user?: string;
+  /** In a container, the value of `Start.briefConnections`. */
+  readonly briefConnections?: boolean | undefined;
   readonly facts: HostNetworkInfo;
   /** All of standard input; empty if nothing was given. */
   readonly stdin: string;

@@ -25,7 +25,7 @@ import { type Cookie, cookiesFor, readJar, withSetCookie, writeJar } from './coo
 import { certificateLines, tlsError } from './curl-tls.ts';
 import { UNSIMULATED_OPTIONS } from './curl-unsimulated.ts';
 import { follow, parseUrl, statusText, type Url } from './http.ts';
-import { asksToClose, type ConnectionPool, originOf, release, sendPooled, settle } from './keep-alive.ts';
+import { asksToClose, type ConnectionPool, emptyPool, originOf, release, sendPooled, settle } from './keep-alive.ts';
 
 const VERSION = '8.5.0';
 
@@ -122,7 +122,7 @@ export const curl: Client<CurlState> = {
       startedMs: 0,
       handshakes: [],
       code: 0,
-      pool: { opened: 0, held: [], reused: null },
+      pool: emptyPool('request'),
       cookies: jars.length > 0 || options.has('c') ? jars.flatMap((name) => readJar(io.readFile(name) ?? '')) : null,
     };
     next(io, state);

@@ -6,6 +6,8 @@ import type { ClientIo } from './client.ts';
 import type { Url } from './http.ts';
 
 export interface ConnectionPool {
+  /** The start of its connections' tokens. */
+  name: string;
   opened: number;
   /** The open connections. */
   held: { origin: string; token: string }[];
@@ -13,26 +15,31 @@ export interface ConnectionPool {
   reused: string | null;
 }
 
+export const emptyPool = (name: string): ConnectionPool => ({ name, opened: 0, held: [], reused: null });
+
 export const originOf = ({ scheme, host, port }: Url): string => `${scheme}://${host.toLowerCase()}:${port}`;
 
 export const asksToClose = (headers: Readonly<Record<string, string>>): boolean =>
   /\bclose\b/i.test(headerOf(headers, 'connection') ?? '');
+
+/** Only a container's HTTP server keeps the connection after its answer. */
+export const staysOpen = (result: CallResult): boolean =>
+  result.ok && result.servedBy !== null && result.response.status > 0 && !asksToClose(result.response.headers);
 
 /** Sends a request on the origin's connection, or on a new one, which stays open if `hold` is set. */
 export function sendPooled(io: ClientIo, pool: ConnectionPool, origin: string, call: ConnectCall, hold: boolean): void {
   const request = { ...call.request, keepAlive: true as const };
   pool.reused = pool.held.find((one) => one.origin === origin)?.token ?? null;
   if (pool.reused !== null) return io.send(pool.reused, request);
-  const token = `request-${++pool.opened}`;
+  const token = `${pool.name}-${++pool.opened}`;
   if (hold) pool.held.push({ origin, token });
   io.connect(token, hold ? { ...call, request, hold } : call);
 }
 
-/** Ends the pending request. Only a container's HTTP server keeps the connection. */
+/** Ends the pending request. */
 export function settle(io: ClientIo, pool: ConnectionPool, token: string, result: CallResult): void {
   pool.reused = null;
-  const isKept = result.ok && result.servedBy && result.response.status > 0 && !asksToClose(result.response.headers);
-  if (!isKept) release(io, pool, token);
+  if (!staysOpen(result)) release(io, pool, token);
 }
 
 export function release(io: ClientIo, pool: ConnectionPool, token: string): void {

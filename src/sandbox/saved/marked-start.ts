@@ -2,6 +2,7 @@ import {
   ENGINE_VERSION,
   FAILING_JOINS_VERSION,
   INFERENCE_VERSION,
+  LASTING_CONNECTIONS_VERSION,
   OWN_PAGES_VERSION,
   PREBUILDING_VERSION,
   STRICT_JOINS_VERSION,
@@ -22,6 +23,10 @@ export function markedStart({ start, outcome, inputs, branches = [] }: SavedSess
   if (engine < OWN_PAGES_VERSION && requests(/\/(build|commit|images\/load)$/))
     marked = { ...marked, noOwnPages: true };
   if (engine < FAILING_JOINS_VERSION && requests(/\/swarm\/join$/)) marked = { ...marked, endlessJoins: true };
+  const acts = [{ inputs }, ...branches].some((run) =>
+    run.inputs.some((input) => input.kind === 'fault' || (input.kind === 'request' && input.request.method !== 'GET')),
+  );
+  if (engine < LASTING_CONNECTIONS_VERSION && acts) marked = { ...marked, briefConnections: true };
   return engine < PREBUILDING_VERSION && start.prebuilt ? { ...marked, copiesOnlyIdle: true } : marked;
 }
 

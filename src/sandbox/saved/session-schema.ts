@@ -152,6 +152,7 @@ const start = v.pipe(
     lenientJoins: v.optional(v.boolean()),
     endlessJoins: v.optional(v.boolean()),
     noOwnPages: v.optional(v.boolean()),
+    briefConnections: v.optional(v.boolean()),
     standIns: v.optional(v.array(v.string())),
     prebuilt: v.optional(v.boolean()),
     copiesOnlyIdle: v.optional(v.boolean()),

@@ -1,9 +1,11 @@
 /** Follows a request as a story on the playhead. */
 
 import { t } from '@lingui/core/macro';
+import { routesAt } from '../../diagnosis/requests/proxy-routes.ts';
 import type { ConnectCall } from '../../protocol/network-call.ts';
+import type { ProxyRoute } from '../../protocol/proxy-route.ts';
 import type { RequestRef } from '../../protocol/request-story.ts';
-import { openRequest } from '../state/client-requests.ts';
+import { type OpenRequest, openRequest } from '../state/client-requests.ts';
 import { historyKey, isPast, useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { storeUntil } from '../state/first-paint.ts';
@@ -55,28 +57,45 @@ async function presentShown(): Promise<void> {
 }
 
 /** Sends a request from outside the cluster, lets just the time pass that it needs, and follows it. A `form` is posted. */
-export function sendAndFollow(host: string, port: number, form = ''): Promise<boolean> {
-  const command = `curl ${form ? `-d ${form} ` : ''}http://${host}:${port}/`;
+export function sendAndFollow(host: string, port: number, form = '', route = firstRoute(port)): Promise<boolean> {
+  const options = [route?.isSecure && '-k', route?.host && `-H 'Host: ${route.host}'`, form && `-d ${form}`];
+  const url = `${route?.isSecure ? 'https' : 'http'}://${host}:${port}${route?.path ?? '/'}`;
+  const command = ['curl', ...options.filter(Boolean), url].join(' ');
   printNote(shownTerminal(), t`A client outside the cluster runs: ${command}`);
   return reported(async () => {
     await stopFollowing();
     const { now: sentAt } = await call({ call: 'moment' });
-    const result = await withTimePassing(sendFromOutside(host, port, form).result);
+    const result = await withTimePassing(sendFromOutside(host, port, form, route).result);
     if (!result) return false;
     if (form) await call({ call: 'advance', seconds: AFTERMATH_SECONDS });
     return followRequest({ flow: result.flow, sentAt });
   });
 }
 
-export function sendFromOutside(host: string, port: number, form = ''): ReturnType<typeof openRequest> {
+/** A proxy needs the name and path of one of its sites. */
+function firstRoute(port: number): ProxyRoute | undefined {
+  const { snapshot } = useCluster.getState();
+  return snapshot ? routesAt(snapshot, port)[0] : undefined;
+}
+
+export function sendFromOutside(host: string, port: number, form = '', route = firstRoute(port)): OpenRequest {
   const headers: Record<string, string> = form
     ? { 'Content-Type': 'application/x-www-form-urlencoded' }
     : { Accept: '*/*' };
-  const address = port === 80 ? host : `${host}:${port}`;
+  const address = route?.host ?? (port === 80 ? host : `${host}:${port}`);
+  const tls = route?.isSecure && { serverName: route.host ?? host, trusted: null, nowMs: 0 };
   const connect: ConnectCall = {
     kind: 'connect',
     target: { host, port, protocol: 'tcp' },
-    request: { protocol: 'http', method: form ? 'POST' : 'GET', path: '/', host: address, headers, body: form },
+    request: {
+      protocol: 'http',
+      method: form ? 'POST' : 'GET',
+      path: route?.path ?? '/',
+      host: address,
+      headers,
+      body: form,
+      ...(tls && { tls }),
+    },
     timeoutMs: TIMEOUT_MS,
   };
   return openRequest(connect);

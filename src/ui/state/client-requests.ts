@@ -19,20 +19,30 @@ export interface OpenRequest {
   /** Resolves to null if the request was aborted. */
   result: Promise<CallResult | null>;
   close(): void;
+  /** Sends a further request on its connection, or on a new one if that has ended. The returned object replaces this one. */
+  send(connect: ConnectCall): OpenRequest;
 }
 
-/** Sends a request from outside the cluster. With a listener, the connection stays open after the response. */
+/** Sends a request from outside the cluster. With a listener or `hold`, the connection stays open after the response. */
 export function openRequest(connect: ConnectCall, listener?: ChannelListener): OpenRequest {
   lastChannel += 1;
-  const channel = lastChannel;
+  return requestOn(lastChannel, connect, listener);
+}
+
+function requestOn(channel: number, connect: ConnectCall, listener?: ChannelListener): OpenRequest {
   if (listener) listeners.set(channel, listener);
-  const asked = call({ call: 'browse', channel, connect: { ...connect, hold: listener !== undefined } });
+  const asked = call({
+    call: 'browse',
+    channel,
+    connect: { ...connect, hold: listener !== undefined || connect.hold === true },
+  });
   return {
     result: asked.then(({ result }) => result),
     close: () => {
       listeners.delete(channel);
       send({ type: 'channel-close', channel });
     },
+    send: (next) => requestOn(channel, next, listener),
   };
 }
 

@@ -2,7 +2,7 @@
  * The requests of a page's browser window, which is a client outside the cluster. The page gives each request a channel
  * number, by which it receives pushed data and closes the connection.
  */
-import type { CallResult, ConnectCall } from '../../protocol/network-call.ts';
+import type { CallResult, ClientConnection, ConnectCall } from '../../protocol/network-call.ts';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 
@@ -11,44 +11,43 @@ type ChannelMessage = Extract<WorkerMessage, { type: `channel-${string}` }>;
 export class PageNetwork {
   readonly #driver: WorldDriver;
   readonly #post: (message: ChannelMessage) => void;
-  /** The function that closes each open channel. */
-  readonly #channels = new Map<number, () => void>();
+  /** The connection of each open channel. */
+  readonly #channels = new Map<number, ClientConnection>();
 
   constructor(driver: WorldDriver, post: (message: ChannelMessage) => void) {
     this.#driver = driver;
     this.#post = post;
   }
 
-  /** Sends a request from outside the cluster. Resolves to null if the page cancels it first. */
+  /**
+   * Sends a request from outside the cluster, on the channel's connection if that is still open. Resolves to null if the
+   * connection ends first, as when the page cancels the request.
+   */
   browse(channel: number, connect: ConnectCall): Promise<CallResult | null> {
-    this.closeChannel(channel);
-    const { result, closed, close } = this.#driver
-      .network('outside')
-      .connect(connect, (body) => this.#post({ type: 'channel-pushed', channel, body }));
-    const givenUp = new Promise<null>((resolve) => {
-      const closeChannel = (): void => {
-        this.#channels.delete(channel);
-        close();
-        resolve(null);
-      };
-      this.#channels.set(channel, closeChannel);
-      void closed.then(() => {
-        // A channel that the page has closed is no longer listed.
-        if (this.#channels.get(channel) !== closeChannel) return;
-        this.#channels.delete(channel);
-        if (connect.hold) this.#post({ type: 'channel-closed', channel });
-      });
+    if (!connect.request.keepAlive) this.closeChannel(channel);
+    const connection =
+      this.#channels.get(channel)?.send?.(connect.request) ??
+      this.#driver.network('outside').connect(connect, (body) => this.#post({ type: 'channel-pushed', channel, body }));
+    this.#channels.set(channel, connection);
+    const ended = connection.closed.then(() => {
+      // A channel that the page has closed is no longer listed.
+      if (this.#channels.get(channel) !== connection) return null;
+      this.#channels.delete(channel);
+      if (connect.hold) this.#post({ type: 'channel-closed', channel });
+      return null;
     });
-    return Promise.race([result, givenUp]);
+    return Promise.race([connection.result, ended]);
   }
 
   /** Cancels a request or closes its connection. */
   closeChannel(channel: number): void {
-    this.#channels.get(channel)?.();
+    const connection = this.#channels.get(channel);
+    this.#channels.delete(channel);
+    connection?.close();
   }
 
   /** Called when the page disconnects. */
   closeAllChannels(): void {
-    for (const closeChannel of [...this.#channels.values()]) closeChannel();
+    for (const channel of [...this.#channels.keys()]) this.closeChannel(channel);
   }
 }

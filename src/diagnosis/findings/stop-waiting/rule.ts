@@ -20,7 +20,7 @@ export const stopWaiting: Rule<'stop-waiting'> = {
     const oldest = new Map<string, Report<'stop-waiting'>>();
     const counts = new Map<string, number>();
     for (const machine of withAilingContainers)
-      for (const { name, taskId, stopping } of machine.containers) {
+      for (const { name, taskId, stopping, isFinishing } of machine.containers) {
         if (!stopping || !machine.power || now - stopping.since < NOTICEABLE || now > stopping.killAt) continue;
         const task = situation.tasks.get(taskId ?? '');
         const service = situation.serviceWithId(task?.serviceId ?? '');
@@ -39,6 +39,7 @@ export const stopWaiting: Rule<'stop-waiting'> = {
             node: machine.name,
             isTask: taskId !== null,
             ...(taskId && !service && situation.hasLeader && !isElsewhere(machine) && { isRemoved: true }),
+            ...(isFinishing && { isFinishing }),
             signal: stopping.signal,
             graceSeconds: toSeconds(stopping.killAt - stopping.since),
           },

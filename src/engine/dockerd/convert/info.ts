@@ -26,9 +26,9 @@ export function swarmInfoJson(host: DockerdHost, asked: ControlInfo | null, erro
   return struct({
     NodeID: swarm.nodeId,
     NodeAddr: swarm.nodeAddress,
-    LocalNodeState: swarm.localState,
+    LocalNodeState: swarm.promotionError ? 'error' : swarm.localState,
     ControlAvailable: swarm.controlAvailable,
-    Error: error || swarm.error,
+    Error: error || swarm.error || (swarm.promotionError ?? ''),
     RemoteManagers: remotes.length === 0 ? null : remotes,
     Nodes: filled(asked?.nodes ?? 0),
     Managers: filled(asked?.managers ?? 0),

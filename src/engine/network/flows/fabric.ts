@@ -81,6 +81,8 @@ export interface FabricHost {
   /** Returns the container's state, its listening ports, its start and its configuration. */
   container(machine: string, id: string): Container | undefined;
   cpu(machine: string): Pick<Cpu, 'admits' | 'workOf' | 'state'>;
+  /** Returns how long the container's server keeps an idle HTTP connection, or undefined if it sets no known limit. */
+  keepAliveOf(machine: string, id: string): Micros | undefined;
   /** Returns the host process that listens on a port, such as `dockerd`, or null. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
   /** Returns the desired replicas of a service while it is updated or rolled back, and otherwise 0. */
@@ -95,6 +97,8 @@ export class Fabric implements FabricApi, RoutingContext {
   tracing = false;
   /** The traced flow that is being handled. */
   private handling: number | null = null;
+  /** The flow, traced or not, whose request a program is working on. */
+  private serving: number | null = null;
   /** See `inspect`. It is not part of the state. */
   private inspected: { id: number; view?: FlowView } | null = null;
   readonly connections: ConnectionLog;
@@ -141,6 +145,7 @@ export class Fabric implements FabricApi, RoutingContext {
     );
     kernel.on<number>('flow.step', (id) => this.advance(id));
     kernel.on<number>('flow.timeout', (id) => this.timedOut(id));
+    kernel.on<number>('flow.idle', (id) => this.closeIdle(id));
     kernel.on('flow.fail', (data) => {
       const { flow, reason } = data as { flow: number; reason: FlowFailureReason };
       const failing = this.state.flows.get(flow);
@@ -179,11 +184,15 @@ export class Fabric implements FabricApi, RoutingContext {
       title: titleOf(payload),
       hello: payload.tls,
       hold: request.hold ?? false,
+      idleLimit: request.idleLimit,
       traced: request.traced,
       isOwn: request.isOwn ?? false,
       recorded: request.traced || request.sampled === true || id === this.inspected?.id,
       within: this.handling,
       relays: request.relays ?? null,
+      rule: request.rule,
+      serves: this.serving,
+      hadCost: false,
       upstream: null,
       load: request.load ?? null,
       reply,
@@ -241,7 +250,12 @@ export class Fabric implements FabricApi, RoutingContext {
     flow.title = titleOf(payload);
     flow.askedAt = this.kernel.now;
     flow.upstream = null;
-    this.traces.asked(flow, payload, this.kernel.now);
+    flow.serves = this.serving;
+    flow.hadCost = false;
+    // An error in an earlier answer says nothing about this request.
+    if (payload.keepAlive) flow.serverError = null;
+    if (payload.keepAlive && flow.origin.kind !== 'container') this.traces.opened(flow, payload, this.kernel.now);
+    else this.traces.asked(flow, payload, this.kernel.now);
     this.kernel.cancel(flow.timer);
     flow.timer = this.kernel.schedule(flow.timeout, 'flow.timeout', 'world', id);
     flow.state = 'out';
@@ -259,6 +273,14 @@ export class Fabric implements FabricApi, RoutingContext {
     this.log.abandoned(flow, this.now);
     this.forget(flow, closingOutcome(flow, 'closed'));
     if (flow.server) this.notifyServer(flow, { kind: 'hung-up', connection: id });
+  }
+
+  /** Simplified: both ends learn at once that an idle connection has ended, even if no packet could pass between them. */
+  private closeIdle(id: number): void {
+    const flow = this.state.flows.get(id);
+    if (!flow) return;
+    this.close(id);
+    this.notifyClosed(flow, flow.event);
   }
 
   resolve(machine: string, container: string | null, name: string, options: { hosts?: boolean } = {}): ResolveResult {
@@ -323,8 +345,23 @@ export class Fabric implements FabricApi, RoutingContext {
   resume(id: number, work: () => void, startedAt?: Micros): void {
     if (startedAt !== undefined) this.traces.tap?.queued(id, startedAt, true);
     const flow = this.state.flows.get(id);
-    if (flow) this.withTracing(flow, this.kernel.cause, work);
+    if (startedAt !== undefined) this.noteCost(flow);
+    if (flow) this.withTracing(flow, this.kernel.cause, startedAt === undefined ? flow.serves : id, work);
     else work();
+  }
+
+  /** Marks a request whose server has computed, and the requests that wait for it. */
+  private noteCost(flow: Flow | undefined): void {
+    if (!flow || flow.hadCost) return;
+    flow.hadCost = true;
+    if (flow.serves !== null) this.noteCost(this.state.flows.get(flow.serves));
+  }
+
+  /** Returns true while a client waits for the container's answer to a request that it has received. */
+  isServing(container: string): boolean {
+    for (const { state, server } of this.state.flows.values())
+      if (state === 'serving' && server?.container === container) return true;
+    return false;
   }
 
   /** Pushes data to the client of a held connection. */
@@ -544,12 +581,13 @@ export class Fabric implements FabricApi, RoutingContext {
   private notifyServer(flow: Flow, message: ProcessMessage, cause = this.kernel.cause): void {
     const { server } = flow;
     if (!server) return;
-    this.withTracing(flow, cause, () => this.host.notify(server.machine, server.container, message));
+    this.withTracing(flow, cause, flow.id, () => this.host.notify(server.machine, server.container, message));
   }
 
-  /** Runs `work` because of an event. Flows that it opens are traced if this one is. */
-  private withTracing(flow: Flow, cause: EventId, work: () => void): void {
-    const { tracing, handling } = this;
+  /** Runs `work` because of an event. Flows that it opens are traced if this one is, and serve the flow `serves`. */
+  private withTracing(flow: Flow, cause: EventId, serves: number | null, work: () => void): void {
+    const { tracing, handling, serving } = this;
+    this.serving = serves;
     const { current } = this.traces;
     this.traces.current = flow.tracing.hop;
     this.tracing = flow.traced;
@@ -559,6 +597,7 @@ export class Fabric implements FabricApi, RoutingContext {
     } finally {
       this.tracing = tracing;
       this.handling = handling;
+      this.serving = serving;
       this.traces.current = current;
     }
   }
@@ -573,12 +612,16 @@ export class Fabric implements FabricApi, RoutingContext {
         );
       else if (content.kind === 'close') {
         this.forget(flow, closingOutcome(flow, 'closed by the server'));
-        this.notifyClient(flow, cause, (handler, { machine, token, container = '' }) =>
-          handler.closed?.(machine, token, container),
-        );
+        this.notifyClosed(flow, cause);
       }
     });
     return 'end';
+  }
+
+  private notifyClosed(flow: Flow, cause: EventId): void {
+    this.notifyClient(flow, cause, (handler, { machine, token, container = '' }) =>
+      handler.closed?.(machine, token, container),
+    );
   }
 
   private notifyClient(
@@ -590,7 +633,7 @@ export class Fabric implements FabricApi, RoutingContext {
     if (!reply) return;
     const handler = this.handlers.get(reply.kind);
     if (!handler) throw new Error(`network: no handler for replies of kind ${reply.kind}`);
-    this.withTracing(flow, cause, () => notify(handler, reply));
+    this.withTracing(flow, cause, flow.serves, () => notify(handler, reply));
   }
 
   private answered(flow: Flow, response: AppResponse): void {
@@ -613,6 +656,7 @@ export class Fabric implements FabricApi, RoutingContext {
       took,
       connectedAfter: flow.connectedAfter,
       event: flow.event,
+      ...(flow.hadCost && { hadCost: true }),
     };
     flow.answeredBy = server?.container ?? '';
     flow.isBadAnswer = this.reportToLoad(flow, result) && response.status < 500;
@@ -623,6 +667,10 @@ export class Fabric implements FabricApi, RoutingContext {
     if (flow.hold && server) {
       this.kernel.cancel(flow.timer);
       flow.state = 'held';
+      if (flow.idleLimit !== undefined) {
+        const limit = Math.min(flow.idleLimit, this.host.keepAliveOf(server.machine, server.container) ?? Infinity);
+        flow.timer = this.kernel.schedule(limit, 'flow.idle', 'world', flow.id);
+      }
     } else this.forget(flow, 'answered');
     this.finish(flow, flow.choice?.tried.length ? extended(result, { tried: flow.choice.tried }) : result);
   }
@@ -775,14 +823,16 @@ export class Fabric implements FabricApi, RoutingContext {
   }
 
   isListening(machine: string, container: string, port: number, protocol: Transport, address: string): boolean {
-    const { listening = [] } = this.host.container(machine, container) ?? {};
+    const { listening = [], processes } = this.host.container(machine, container) ?? {};
+    if (processes?.[0]?.isFinishing) return false;
     return listening.some(
       (one) => one.port === port && one.protocol === protocol && (!one.isLoopback || address === '127.0.0.1'),
     );
   }
 
   refusalBy(machine: string, container: string, port: number, protocol: Transport): ContainerRefusal {
-    const { listening = [], startedAt, state } = this.host.container(machine, container) ?? {};
+    const { listening = [], startedAt, state, processes } = this.host.container(machine, container) ?? {};
+    if (processes?.[0]?.isFinishing) return { is: 'idle' };
     const others = listening.filter((one) => one.protocol === protocol).map((one) => one.port);
     if (others.includes(port)) return { is: 'loopback' };
     if (others.length > 0) return { is: 'other-port', port, listening: others };

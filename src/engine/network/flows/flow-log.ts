@@ -7,7 +7,7 @@ import type { FlowRequest } from '../fabric-api.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import type { Sandbox } from '../node-state.ts';
 import { type ConnectionLog, type FlowEnds, flowEnds, hopEndOf } from './connection-log.ts';
-import type { FabricState, Flow } from './flow-state.ts';
+import { type FabricState, type Flow, isReused } from './flow-state.ts';
 import { noteRequest } from './recent-requests.ts';
 import type { RequestTraces } from './request-traces.ts';
 import { noteLookup, noteTyped } from './typed-requests.ts';
@@ -18,7 +18,7 @@ export interface MachineDirectory {
 }
 
 /** Later messages on an open connection count only if they are HTTP requests. */
-const isTyped = ({ isOwn, askedAt, openedAt, title }: Flow): boolean => isOwn && (askedAt === openedAt || title !== '');
+const isTyped = (flow: Flow): boolean => flow.isOwn && (flow.askedAt === flow.openedAt || isReused(flow));
 
 export class FlowLog {
   private readonly state: FabricState;

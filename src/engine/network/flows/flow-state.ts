@@ -128,6 +128,8 @@ export interface Flow {
   title: string;
   readonly hello: AppRequest['tls'];
   readonly hold: boolean;
+  /** It has the meaning of `FlowRequest.idleLimit`. */
+  readonly idleLimit: Micros | undefined;
   readonly traced: boolean;
   /** The user has sent it, and not a server on their behalf. */
   readonly isOwn: boolean;
@@ -137,6 +139,12 @@ export interface Flow {
   readonly within: number | null;
   /** The client's flow for which a proxy has opened this one. */
   readonly relays: number | null;
+  /** The part of that proxy's configuration which chose the target. */
+  readonly rule: string | undefined;
+  /** The flow whose request its client is answering with the current one. */
+  serves: number | null;
+  /** Its server, or one that it called, has spent CPU time on the current request. */
+  hadCost: boolean;
   /** If its server is a proxy: the answer that it got for the current request, and the containers through which that came. */
   upstream: { readonly status: number; readonly behind: readonly HopEnd[] } | null;
   readonly load: number | null;
@@ -274,6 +282,9 @@ export function initialFabric(): FabricState {
     history: { ...NO_REQUESTS, groups: [] },
   };
 }
+
+/** Returns true if an earlier HTTP request has opened the connection of the current one. */
+export const isReused = ({ askedAt, openedAt, title }: Flow): boolean => askedAt !== openedAt && title !== '';
 
 /** `10.0.1.5:43210`; icmp has no ports. */
 export function endText(protocol: Transport, address: string, port: number): string {

@@ -6,7 +6,7 @@ import type { RequestView } from '../../../protocol/network-view.ts';
 import { SLOW_ANSWER } from '../../../protocol/request-history.ts';
 import { extended } from '../../kernel/extended.ts';
 import type { FlowResult } from '../../runtime/sockets.ts';
-import type { Flow } from './flow-state.ts';
+import { type Flow, isReused } from './flow-state.ts';
 
 /** The limit applies per kind, so that a busy load generator cannot push out a typed request. */
 export const MAX_RECENT_REQUESTS = 6;
@@ -41,6 +41,7 @@ export function noteRequest(
   const request: RequestView = {
     id: ++recent.count,
     kind,
+    isReused: flow.isOwn && isReused(flow),
     isCaused: flow.traced && !flow.isOwn && origin.kind === 'container',
     origin,
     target,

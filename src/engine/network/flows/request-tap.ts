@@ -94,6 +94,7 @@ export class RequestTap {
         hops: lookup.map((hop) => ({ ...hop, ...this.instant() })),
       },
       reused: this.connectionOf(flow),
+      ...(flow.rule && { rule: flow.rule }),
       began,
       delivered: null,
       ended: null,

@@ -59,13 +59,17 @@ export class RequestTraces {
     this.traces.length = 0;
   }
 
-  /** A client outside the containers has opened `flow`. */
+  /** A client outside the containers has opened `flow`, or has sent a further HTTP request on it. */
   opened(flow: Flow, request: AppRequest, now: Micros): void {
+    flow.tracing.hop = null;
     if (this.tap ? this.tap.awaits(flow.id) : flow.traced && flow.ends) this.begin(flow, request, now);
   }
 
   private begin(flow: Flow, request: AppRequest, now: Micros): void {
     const trace: RequestTrace = { view: { flow: flow.id, hops: [] }, endsAt: now + TRACE_TIME, joined: [] };
+    // A trace is known by its flow, so that of an earlier request on this connection gives way.
+    const earlier = this.traces.findIndex(({ view }) => view.flow === flow.id);
+    if (earlier >= 0) this.traces.splice(earlier, 1);
     if (this.traces.push(trace) > MAX_TRACES) this.traces.shift();
     this.add(trace, flow, 'request', request, now, null);
   }

@@ -6,7 +6,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { FlowOrigin, FlowView, Hop } from '../../../protocol/network-view.ts';
 import { LOOKUP_FLOW, LOOP_GAP, type TypedRequest } from '../../../protocol/request-story.ts';
 import type { AppResponse, ResolveResult } from '../../runtime/sockets.ts';
-import type { Flow } from './flow-state.ts';
+import { type Flow, isReused } from './flow-state.ts';
 import { hopRuleText } from './hop-text.ts';
 import { EMPTY_HEADER, viewOf } from './packets.ts';
 import { relayOf } from './relays.ts';
@@ -30,6 +30,7 @@ export function noteTyped(typed: TypedRequests, flow: Flow, outcome: AppResponse
   const relay = isAnswered ? relayOf(flow, status) : undefined;
   const server = hasFailed ? undefined : (relay?.at(-1) ?? flow.ends?.to);
   const ref = { flow: flow.id, sentAt: flow.askedAt };
+  const skipsBalancer = isReused(flow) && flow.ipvs !== null;
   typed.latest = {
     ref,
     endedAt: now,
@@ -41,11 +42,13 @@ export function noteTyped(typed: TypedRequests, flow: Flow, outcome: AppResponse
     caller: flow.ends?.from?.container ?? null,
     status,
     ...(relay && { relay }),
+    ...(skipsBalancer && { skipsBalancer }),
     ...(flow.hello &&
       typeof outcome !== 'string' && { handshake: { hello: flow.hello, certificate: outcome.certificate } }),
     run: {
       ...run,
       count: run.count + 1,
+      ...(skipsBalancer && run.count > 0 && { reused: (run.reused ?? 0) + 1 }),
       ...(hasFailed && { failed: run.failed + 1, lastFailed: ref }),
       ...(server && { answers: withAnswer(run.answers, server) }),
       ...(server && relay && { relayed: withProxies(run.relayed, relay.slice(0, -1)) }),

@@ -8,6 +8,7 @@ import { exchangeOf, tunnelHandlers, tunnelled } from '../relay.ts';
 import { type HaproxyConfig, loadConfig, settingOf, wordAfter } from './config.ts';
 import { type Balancer, serve, serverAnswered } from './requests.ts';
 import { assignAddresses, checkInterval, finishCheck, logLine, type Server, serversOf, startCheck } from './servers.ts';
+import { exampleRoutes, keepAliveIn } from './sites.ts';
 
 interface HaproxyState extends Balancer {
   readonly paths: readonly string[];
@@ -97,6 +98,8 @@ export const haproxy: Program<HaproxyState> = {
       timer,
     );
   },
+  keepAlive: ({ config }) => keepAliveIn(config),
+  routes: ({ config }) => exampleRoutes(config),
   ...tunnelHandlers,
   signal(context, state, signal) {
     if (signal !== 'HUP' && signal !== 'USR2') return endsOnSignal(context, state, signal === 'USR1' ? 'TERM' : signal);

@@ -50,6 +50,8 @@ export interface Session {
   backend: Section | null;
   server: Server | null;
   retries: number;
+  /** The line that chose the backend. */
+  rule?: string;
 }
 
 export interface Balancer extends RelayState<Session> {
@@ -71,16 +73,18 @@ export function serve(context: ProgramContext, balancer: Balancer, incoming: Inc
     return finish(context, session, errorPage(400));
   const early = runRules(context, balancer, session, frontend);
   if (early) return finish(context, session, early);
-  const [chosen] = linesOf(frontend, 'use_backend').flatMap(
-    (rule) => applied(context, balancer, session, frontend, rule)?.[0] ?? [],
-  );
+  const [chosen] = linesOf(frontend, 'use_backend').flatMap((rule) => {
+    const name = applied(context, balancer, session, frontend, rule)?.[0];
+    return name === undefined ? [] : { name, rule };
+  });
   const fallback =
     settingOf(frontend, 'default_backend')?.[0] ?? (frontend.kind === 'listen' ? frontend.name : undefined);
   // A computed name that no backend has leads to the default backend.
-  session.backend =
-    backendNamed(balancer.config, chosen && formatted(session.incoming, chosen)) ??
-    backendNamed(balancer.config, fallback) ??
-    null;
+  const used = backendNamed(balancer.config, chosen && formatted(session.incoming, chosen.name));
+  session.backend = used ?? backendNamed(balancer.config, fallback) ?? null;
+  if (chosen && used) session.rule = `use_backend ${chosen.rule.join(' ')}`;
+  else
+    session.rule = `${fallback === frontend.name && frontend.kind === 'listen' ? 'listen' : 'default_backend'} ${fallback}`;
   const late =
     session.backend && session.backend.kind !== frontend.kind && runRules(context, balancer, session, session.backend);
   if (late) return finish(context, session, late);

@@ -25,6 +25,7 @@ const MODELLED = new Map<string, readonly [string, number, number]>(
     if: ['server location', 1, MANY],
     index: [WEB, 1, MANY],
     ip_hash: ['upstream', 0, 0],
+    keepalive_timeout: [`${WEB} upstream`, 1, 2],
     least_conn: ['upstream', 0, 0],
     listen: ['server', 1, MANY],
     location: ['server location', 1, 2],

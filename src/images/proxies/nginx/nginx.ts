@@ -11,6 +11,7 @@ import { durationOf, notModelled } from '../messages.ts';
 import { endpointOf, exchangeOf, tunnelHandlers, tunnelled } from '../relay.ts';
 import { isImageDefault, loadConfig, MAIN_FILE, type NginxConfig, namesToResolve } from './config.ts';
 import { DNS_TTL, DYNAMIC, logLine, type Site, serve, upstreamAnswered } from './requests.ts';
+import { exampleRoutes, keepAliveIn } from './sites.ts';
 import { ConfigError, filesNamed, named, parameter, setting } from './syntax.ts';
 import { peerOf, peersOf } from './upstreams.ts';
 import { readOnlyError } from './work-files.ts';
@@ -68,6 +69,9 @@ export const nginx: Program<NginxState> = {
     }
     return state;
   },
+  // Simplified: the first server's time applies to all.
+  keepAlive: ({ site }) => keepAliveIn(site?.config.servers[0]?.scope ?? []),
+  routes: ({ site }) => (site ? exampleRoutes(site.config) : undefined),
   request(context, { site }, incoming) {
     if (!site) staticNginx.request?.(context, {}, incoming);
     else if (!tunnelled(context, site, incoming)) serve(context, site, incoming);

@@ -30,12 +30,14 @@ import { endpointOf, forward, isFull, MAX_WAITING, neverConnected, type RelaySta
 import { reencrypted, respond, shakeHands } from '../tls.ts';
 import { groupNamed, type NginxConfig, parsePass, serversOn } from './config.ts';
 import { captureServerName, isDenied, type Outcome, route, serverFor } from './routing.ts';
+import { keepAliveIn, ruleOf } from './sites.ts';
 import { inherited, locationOf, named, parameter, setting } from './syntax.ts';
 import { addressOf, choosePeer, type Peer, peerOf } from './upstreams.ts';
 import { expand, type Visit } from './variables.ts';
 
 export interface Proxied extends Visit {
   readonly group: string;
+  readonly rule: string | undefined;
   readonly upstreamRequest: AppRequest;
   /** The peers asked so far, the current one last. */
   readonly tried: string[];
@@ -161,6 +163,7 @@ function finish(context: ProgramContext, visit: Visit, response: AppResponse): v
   const status = visit.errorStatus || response.status;
   Object.assign(variables, { status: String(status), body_bytes_sent: String(response.body.length) });
   let { headers } = response;
+  if (keepAliveIn(scope) === 0) headers = withHeader(headers, 'Connection', 'close');
   for (const {
     args: [name = '', value = '', always],
   } of inherited(scope, 'add_header')) {
@@ -244,7 +247,7 @@ function proxy(
     site.peers = [...site.peers.filter((peer) => peer.group !== group), peerOf(group, endpoint, endpoint.host, [])];
     site.expiries[group] = context.now + (durationOf(parameter(resolver, 'valid'), 's') ?? DNS_TTL);
   }
-  if (tryNext(context, site, { ...visit, group, upstreamRequest, tried: [] })) return;
+  if (tryNext(context, site, { ...visit, group, rule: ruleOf(visit.scope), upstreamRequest, tried: [] })) return;
   fail(502, 'no live upstreams while connecting to upstream');
 }
 

@@ -12,14 +12,15 @@ import {
 import { parseUrl } from '../../../lib/clients/http.ts';
 import { readPem, writePem } from '../../../lib/tls/pem.ts';
 import { isFor } from '../../../lib/tls/verify.ts';
+import type { ProxyRoute } from '../../../protocol/proxy-route.ts';
 import { cookieOf, httpDate, logDate } from '../../servers/http-server.ts';
 import { type Headers, notModelled, splitTarget, withAddedHeader, withHeader, withRequestHeader } from '../messages.ts';
 import { endpointOf, forward, isFull, type RelayState } from '../relay.ts';
 import { reencrypted, respond, shakeHands } from '../tls.ts';
 import { apiResponse, NOT_FOUND } from './api.ts';
 import { type Passage, plainStatus, redirection, runMiddlewares } from './middlewares.ts';
-import type { Backend, Routes } from './routes.ts';
-import { matchesRequest } from './rules.ts';
+import type { Backend, Router, Routes } from './routes.ts';
+import { exampleOf, matchesRequest } from './rules.ts';
 import { below, isOn, listOf, type Settings } from './settings.ts';
 
 export interface EntryPoint {
@@ -34,6 +35,7 @@ export interface Delivery {
   /** The router and the server, for the access log. */
   router: string;
   url: string;
+  rule?: string;
 }
 
 export interface TraefikState extends RelayState<Delivery> {
@@ -64,11 +66,9 @@ export function serve(context: ProgramContext, proxy: TraefikState, incoming: In
   const options = below(settings, `entrypoints.${entryPoint}.http`);
   const builtIn = ownResponse(proxy, entryPoint, options, incoming);
   if (builtIn) return answer(builtIn);
-  const router = routes.routers.find(
-    ({ entryPoints, isSecure, rule }) =>
-      (entryPoints.length === 0 ? entryPoint !== OWN_ENTRY_POINT : entryPoints.includes(entryPoint)) &&
-      (isSecure || isOn(options, 'tls')) === (certificate !== null) &&
-      matchesRequest(rule, incoming),
+  const router = routersAt(routes, entryPoint).find(
+    ({ isSecure, rule }) =>
+      (isSecure || isOn(options, 'tls')) === (certificate !== null) && matchesRequest(rule, incoming),
   );
   if (!router) return answer(NOT_FOUND);
   const passage: Passage = { request, client: peer.address, responseHeaders: {} };
@@ -80,7 +80,7 @@ export function serve(context: ProgramContext, proxy: TraefikState, incoming: In
     [...listOf(options.middlewares?.toLowerCase()), ...router.middlewares],
     passage,
   );
-  Object.assign(delivery, { router: router.name, responseHeaders: passage.responseHeaders });
+  Object.assign(delivery, { router: router.name, rule: router.text, responseHeaders: passage.responseHeaders });
   if (early) return answer(early);
   if (router.service === 'ping@internal') return answer(httpResponse(200, 'OK'));
   const backend = routes.services[router.service];
@@ -99,6 +99,23 @@ export function serve(context: ProgramContext, proxy: TraefikState, incoming: In
     url,
     reencrypted({ ...passage.request, host }, url.scheme === 'https' ? url.host : null),
     DIAL_TIMEOUT,
+  );
+}
+
+function routersAt({ routers }: Routes, entryPoint: string): Router[] {
+  return routers.filter(({ entryPoints }) =>
+    entryPoints.length === 0 ? entryPoint !== OWN_ENTRY_POINT : entryPoints.includes(entryPoint),
+  );
+}
+
+/** Lists a request for each router that leads to a service. */
+export function exampleRoutes({ entryPoints, routes, settings }: TraefikState): ProxyRoute[] {
+  return entryPoints.flatMap(({ name, port }) =>
+    routersAt(routes, name).flatMap(({ rule, service, isSecure }): ProxyRoute[] => {
+      const example = service in routes.services && exampleOf(rule);
+      const needsTls = isSecure || isOn(settings, `entrypoints.${name}.http.tls`);
+      return example ? [{ port, path: '/', ...example, ...(needsTls && { isSecure: true }) }] : [];
+    }),
   );
 }
 

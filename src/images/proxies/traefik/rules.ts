@@ -105,6 +105,20 @@ export function matchesRequest(rule: Rule, { request, peer }: IncomingRequest): 
   });
 }
 
+/** Returns the host and path that a GET request needs to match the rule, or null if it needs more than fixed ones. */
+export function exampleOf(rule: Rule): { host?: string; path?: string } | null {
+  if ('matcher' in rule) {
+    const [first = ''] = rule.args;
+    if (/^host(header)?$/.test(rule.matcher)) return { host: first };
+    if (/^path(prefix)?$/.test(rule.matcher)) return { path: first };
+    return rule.matcher === 'method' && rule.args.includes('GET') ? {} : null;
+  }
+  if (rule.operator === '!') return {};
+  const examples = rule.parts.map(exampleOf);
+  if (rule.operator === '||') return examples.find((example) => example !== null) ?? null;
+  return examples.includes(null) ? null : Object.assign({}, ...examples);
+}
+
 export function matchesLabels(rule: Rule, labels: Readonly<Record<string, string>>): boolean {
   return evaluate(rule, (matcher, [name = '', value]) =>
     agrees(matcher, Object.hasOwn(labels, name) ? labels[name] : undefined, value),

@@ -9,7 +9,14 @@ import { endpointOf, exchangeOf, tunnelHandlers, tunnelled } from '../relay.ts';
 import { DEFAULT_ENDPOINT, discoverLocally, discoveryIn, discoveryRequest } from './docker-api.ts';
 import { decodingError } from './known-keys.ts';
 import { addFileRoutes, addSwarmRoutes } from './providers.ts';
-import { type EntryPoint, OWN_ENTRY_POINT, serve, serverAnswered, type TraefikState } from './requests.ts';
+import {
+  type EntryPoint,
+  exampleRoutes,
+  OWN_ENTRY_POINT,
+  serve,
+  serverAnswered,
+  type TraefikState,
+} from './requests.ts';
 import { finishRoutes, noRoutes } from './routes.ts';
 import { below, isOn, keysOutside, type Settings, staticSettings, tables } from './settings.ts';
 import { optionsFromVersion1 } from './version-1.ts';
@@ -78,6 +85,7 @@ export const traefik: Program<TraefikState> = {
     }
     return proxy;
   },
+  routes: exampleRoutes,
   timer: poll,
   request(context, proxy, incoming) {
     if (!tunnelled(context, proxy, incoming)) serve(context, proxy, incoming);

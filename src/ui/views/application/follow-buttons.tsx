@@ -1,7 +1,9 @@
-/** The buttons that send a request to follow: a vote if the voting app runs, and a request to any published port. */
+/** The buttons that send a request to follow: a vote if the voting app runs, and a request to any published port or site of a proxy. */
 import { t } from '@lingui/core/macro';
 import { Route, Vote } from 'lucide-react';
 import { type JSX, useRef } from 'react';
+import { routesAt, siteOf } from '../../../diagnosis/requests/proxy-routes.ts';
+import type { ProxyRoute } from '../../../protocol/proxy-route.ts';
 import { sendAndFollow, useCanFollow } from '../../actions/follow-request.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
@@ -10,26 +12,29 @@ import { type Entrance, hostFor } from './entrances.ts';
 
 export function FollowButtons({ entrances }: { entrances: readonly Entrance[] }): JSX.Element | null {
   const canFollow = useCanFollow();
+  // As a text, the routes change only when a proxy's do.
+  const listed = useCluster(({ snapshot }) =>
+    JSON.stringify(entrances.map(({ port }) => (snapshot ? routesAt(snapshot, port) : []))),
+  );
+  const routes: ProxyRoute[][] = JSON.parse(listed);
   const votesCast = useRef(0);
   const isSending = useRef(false);
-  const send = async (entrance: Entrance): Promise<void> => {
+  const send = async (entrance: Entrance, route?: ProxyRoute): Promise<void> => {
     // A second request would end the story of the first.
     if (isSending.current) return;
     isSending.current = true;
     const form = entrance.takesVotes ? `vote=${votesCast.current++ % 2 === 0 ? 'a' : 'b'}` : '';
-    await sendAndFollow(hostFor(entrance, useCluster.getState().snapshot!), entrance.port, form);
+    await sendAndFollow(hostFor(entrance, useCluster.getState().snapshot!), entrance.port, form, route);
     isSending.current = false;
   };
   const main = entrances.find(({ takesVotes }) => takesVotes) ?? (entrances.length === 1 ? entrances[0] : undefined);
   if (entrances.length === 0 || !canFollow) return null;
-  const items = entrances.map((entrance) => {
-    const { workload, port, takesVotes } = entrance;
-    const { name } = workload;
-    return {
-      label: takesVotes ? t`Cast a vote at ${name}, port ${port}` : t`Call ${name} on port ${port}`,
-      onAction: () => void send(entrance),
-    };
-  });
+  const items = entrances.flatMap((entrance, index) =>
+    (routes[index]?.length ? routes[index] : [undefined]).map((route) => ({
+      label: labelOf(entrance, route ? siteOf(route) : ''),
+      onAction: () => void send(entrance, route),
+    })),
+  );
   const label = main ? t`Other requests` : t`Follow a request`;
   return (
     <div data-control="send" className="flex flex-none">
@@ -38,7 +43,7 @@ export function FollowButtons({ entrances }: { entrances: readonly Entrance[] })
           {main.takesVotes ? t({ message: 'Cast a vote', context: 'button' }) : t`Follow a request`}
         </Button>
       )}
-      {entrances.length > 1 && (
+      {items.length > 1 && (
         <Menu
           variant="quiet"
           size="small"
@@ -53,4 +58,9 @@ export function FollowButtons({ entrances }: { entrances: readonly Entrance[] })
       )}
     </div>
   );
+}
+
+function labelOf({ workload: { name }, port, takesVotes }: Entrance, site: string): string {
+  if (takesVotes) return t`Cast a vote at ${name}, port ${port}`;
+  return site ? t`Call ${site} through ${name}, port ${port}` : t`Call ${name} on port ${port}`;
 }

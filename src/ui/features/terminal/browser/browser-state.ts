@@ -11,6 +11,7 @@ import { type OpenRequest, openRequest } from '../../../state/client-requests.ts
 import { onNewSession, useCluster } from '../../../state/cluster-store.ts';
 import { isFollowing } from '../../../state/followed.ts';
 import { cookieFrom, follow, formatUrl, type HttpUrl, parseUrl } from './address.ts';
+import { closeKept, forgetKept, type PageRequest, sendKept } from './kept-connections.ts';
 
 /** The submission of a form, or null for a plain GET. */
 type Sent = { method: 'POST'; body: string } | null;
@@ -53,7 +54,7 @@ const QUICK_RECONNECTS = 120;
 const SLOW_RECONNECT_MS = 30_000;
 
 let pages = 0;
-let open: OpenRequest | null = null;
+let open: PageRequest | null = null;
 /** Cookies are stored by host and shared between its ports, as in real browsers. */
 const cookies = new Map<string, Map<string, string>>();
 
@@ -95,6 +96,12 @@ const actions = {
     if (page) void load(page.url, null, { back, forward });
     else go();
   },
+  /** Reloads the page on a new connection, for which the load balancer picks a task again. */
+  reconnect(): void {
+    const { page, reload } = get();
+    if (page) closeKept(page.url);
+    reload();
+  },
   stop(): void {
     open?.close();
     open = null;
@@ -117,6 +124,7 @@ const noLive: Live = { fields: {}, state: 'connecting' };
 onNewSession(() => {
   get().stop();
   cookies.clear();
+  forgetKept();
   set({ address: '', ...nothing });
 });
 
@@ -137,7 +145,7 @@ async function load(url: HttpUrl, sent: Sent, history: Pick<BrowserState, 'back'
   let at = url;
   let saying = sent;
   for (let count = 0; ; count++) {
-    const request = openRequest(callTo(at, saying));
+    const request = sendKept(callTo(at, saying));
     open = request;
     const result = await request.result.catch((error: Error) => error);
     // Another request has taken its place, or it was stopped.

@@ -7,6 +7,7 @@ import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.
 import { routeOf } from '../../../../diagnosis/requests/route.ts';
 import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import type { CallFailure, CallResult } from '../../../../protocol/network-call.ts';
+import type { RequestRef } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { followRequest, useCanFollow } from '../../../actions/follow-request.ts';
 import { Button, CloseButton } from '../../../components/button.tsx';
@@ -196,13 +197,16 @@ function realReason(snapshot: Snapshot | null, id: number): string {
   return route.drop ? dropText(snapshot, route, route.drop.hop) : '';
 }
 
-/** Shows the response status, which container answered and how long it took, with a button to follow the request. */
+/** Shows the response status, which container answered and how long it took, with buttons to follow the request and to leave its connection. */
 function StatusLine() {
   const loading = useBrowser((state) => state.loading);
   const page = useBrowser((state) => state.page);
   const isPaused = useCluster((state) => !state.time.playing);
   const status = useCluster((state) => (page ? statusText(state.snapshot, page.result) : ''));
   const flow = page?.result.flow ?? 0;
+  const isKept = useCluster(
+    ({ snapshot }) => snapshot?.network?.flows.some(({ id, state }) => id === flow && state === 'held') ?? false,
+  );
   const address = loading ? `${loading.host}:${loading.port}` : '';
   const canFollow = useCanFollow();
   return (
@@ -218,15 +222,26 @@ function StatusLine() {
           t`Waiting for ${address}…`
         )
       ) : (
-        <span>{status}</span>
+        <span>{isKept ? `${status} · ${t`connection open`}` : status}</span>
       )}
       {!loading && page && flow > 0 && canFollow && (
-        <Button size="small" onClick={() => void followRequest({ flow, sentAt: page.sentAt })}>
+        <Button size="small" onClick={() => void followRequest(requestOf(page))}>
           {t`Follow the request`}
+        </Button>
+      )}
+      {!loading && isKept && (
+        <Button size="small" onClick={useBrowser.getState().reconnect}>
+          {t`New connection`}
         </Button>
       )}
     </p>
   );
+}
+
+/** After a redirect on the same connection, only the cluster knows when the page's own request was sent. */
+function requestOf({ result: { flow }, sentAt }: ShownPage): RequestRef {
+  const latest = useCluster.getState().snapshot?.typedRequest?.ref;
+  return latest?.flow === flow && latest.copyOf === undefined && latest.sentAt > sentAt ? latest : { flow, sentAt };
 }
 
 function statusText(snapshot: Snapshot | null, result: CallResult): string {

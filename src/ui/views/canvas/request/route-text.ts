@@ -59,6 +59,9 @@ const serverName = (snapshot: Snapshot, { task, flow }: Route): string =>
 
 export const answeredText = (server: string): string => t`${server} answered.`;
 
+export const keptConnectionText = (): string =>
+  t`The client has kept its connection open, and Swarm balances connections, not requests.`;
+
 export const badAnswerText = (server: string): string => t`${server} answered, but not with the expected page.`;
 
 const messagesOf = ({ hops, target }: FlowView): number =>

@@ -21,7 +21,7 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../../state/followed.ts';
 import { shortener } from '../task-names.ts';
 import { endName, hostName, ownedAddress, proxyList, relayText } from './request-names.ts';
-import { badAnswerText, dropText, routeText } from './route-text.ts';
+import { badAnswerText, dropText, keptConnectionText, routeText } from './route-text.ts';
 import { answerText, dropIn, isInferred, lookupOf, placeName } from './step-labels.ts';
 
 /** The owners of more addresses would not fit a caption. */
@@ -137,7 +137,9 @@ function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
       t`It answers for the virtual IP, so this says nothing about the tasks.`,
     );
   const way = retryText(followed) || cpuText(exchange) || wayText(followed);
-  if (step.exchange === 0) return say(t`The request reaches ${receiver}.`, way);
+  if (step.exchange === 0)
+    return say(t`The request reaches ${receiver}.`, skipsBalancer(exchange) ? keptConnectionText() : '', way);
+  if (exchange.rule) return say(t`${sender} calls ${receiver}.`, ruleText(exchange.rule), way);
   if (isInferred(exchange, snapshot))
     return say(t`${sender} calls ${receiver}.`, t`This call is inferred from the service's definition.`, way);
   const isDone = isAnswered(exchange) && !isRejected(exchange);
@@ -157,6 +159,15 @@ function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
     nameOfPlace(before.sender, snapshot) === sender &&
     nameOfPlace(before.receiver, snapshot) === receiver;
   return say(isRepeated ? t`${sender} calls ${receiver} again.` : t`${sender} calls ${receiver}.`, way);
+}
+
+const skipsBalancer = ({ reused, flow }: Exchange): boolean =>
+  reused !== null && flow.hops.some(({ room }) => room === 'ipvs');
+
+/** Traefik quotes with backticks, which would end the caption's code span. */
+function ruleText(written: string): string {
+  const rule = written.replaceAll('`', '"');
+  return t`The proxy's rule \`${rule}\` has matched.`;
 }
 
 /** A list that only one service has ever used is its store, and no queue. */
@@ -292,11 +303,18 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
       : [],
   );
   const others = listOf([...new Set(reached)].filter((one) => !relayed.includes(one)));
+  const kept = skipsBalancer(request) ? keptConnectionText() : '';
   const rest =
     othersText(others, relay, snapshot) ||
-    (request.reused ? '' : routeText(snapshot, routeOf(snapshot, flow)).explanation);
+    (request.reused ? kept : routeText(snapshot, routeOf(snapshot, flow)).explanation);
+  const rule = exchanges.findLast(({ cause, rule }) => cause === 0 && rule)?.rule;
   return {
-    ...say(lead, delayText(exchanges, 0, snapshot) || rest, isCut ? t`Further calls are not shown.` : ''),
+    ...say(
+      lead,
+      delayText(exchanges, 0, snapshot) || rest,
+      rule ? ruleText(rule) : '',
+      isCut ? t`Further calls are not shown.` : '',
+    ),
     isAlarming: isRejected(request),
   };
 }

@@ -10,7 +10,7 @@ import { LOOKUP_FLOW, LOOP_FROM, type RequestRef, type TypedRequest } from '../.
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { shortener } from '../task-names.ts';
 import { hostName, placedName, proxyList, relayText } from './request-names.ts';
-import { answeredText, routeText } from './route-text.ts';
+import { answeredText, keptConnectionText, routeText } from './route-text.ts';
 import { handshakeText, lookupText } from './step-caption.ts';
 
 const MOST_NAMED = 6;
@@ -20,7 +20,7 @@ export const mostTelling = ({ ref, run }: TypedRequest): RequestRef =>
   (run.count >= LOOP_FROM && run.lastFailed) || ref;
 
 export function typedCaption(
-  { ref, flow, caller, status, run, handshake, relay }: TypedRequest,
+  { ref, flow, caller, status, run, handshake, relay, skipsBalancer }: TypedRequest,
   snapshot: Snapshot,
 ): CaptionText {
   const [hop] = flow.hops;
@@ -36,7 +36,11 @@ export function typedCaption(
   const route = routeOf(snapshot, { ...flow, serverError: status >= 400 ? status : undefined });
   const task = route.task && { ...route.task, name: shorten(route.task.name) };
   const { lead, explanation } = routeText(snapshot, { ...route, task }, sender && containerTitle(sender, shorten));
-  return { ...say(lead, explanation), isAlarming: route.status === 'failed' || status >= 400 };
+  const isKept = skipsBalancer && route.status === 'answered';
+  return {
+    ...say(lead, isKept ? keptConnectionText() : explanation),
+    isAlarming: route.status === 'failed' || status >= 400,
+  };
 }
 
 function relayedText(relay: readonly HopEnd[], status: number, snapshot: Snapshot): CaptionText {
@@ -57,7 +61,16 @@ function spreadText(run: TypedRequest['run'], snapshot: Snapshot): CaptionText {
     })
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   const spread = shares.length > MOST_NAMED ? listOf(shares) : shares.join(', ');
-  return { ...say(spreadLead(run, snapshot), t`Answers: ${spread}.`), isAlarming: failed > 0 };
+  return { ...say(spreadLead(run, snapshot), t`Answers: ${spread}.`, sharingText(run)), isAlarming: failed > 0 };
+}
+
+/** Behind a proxy, each request is balanced although the client keeps its connection. */
+function sharingText({ count, reused, relayed }: TypedRequest['run']): string {
+  if (!reused || relayed) return '';
+  return plural(count - reused, {
+    one: 'They shared one connection, and Swarm balances connections, not requests.',
+    other: 'They shared # connections, and Swarm balances connections, not requests.',
+  });
 }
 
 function spreadLead({ count, failed, answers, relayed }: TypedRequest['run'], snapshot: Snapshot): string {

@@ -11,14 +11,14 @@ export function requestText({ origin, title, target }: RequestView, task: string
 }
 
 export function outcomeText(
-  { failure, status, isBadAnswer, slowAfter, overloaded }: RequestView,
+  { failure, status, isBadAnswer, slowAfter, overloaded, isReused }: RequestView,
   task: string | undefined,
 ): string {
   if (overloaded && task) return t`${task} is overloaded`;
   if (failure) return failureText(failure);
-  return task === undefined
-    ? ''
-    : withDelay(isBadAnswer ? t`wrong page from ${task}` : answerText(status, task), slowAfter);
+  if (task === undefined) return '';
+  const answer = withDelay(isBadAnswer ? t`wrong page from ${task}` : answerText(status, task), slowAfter);
+  return isReused ? t`${answer}, same connection` : answer;
 }
 
 function answerText(status: number, task: string): string {

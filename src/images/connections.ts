@@ -1,0 +1,31 @@
+/** How a container's server treats its connections, according to its configuration and the catalogue. */
+
+import type { Container, Image } from '../engine/runtime/container.ts';
+import { signalName } from '../engine/runtime/signals.ts';
+import type { Micros } from '../protocol/events.ts';
+import type { ProxyRoute } from '../protocol/proxy-route.ts';
+import { type ImageMetadata, metadataOfImage, metadataOfProgram } from './catalogue/metadata.ts';
+import { serverIn } from './launch.ts';
+import { programNamed } from './program-registry.ts';
+
+export function finishesOn(container: Container, image: Image | undefined, signal: string): boolean {
+  return metadataOfServer(container, image)?.finishesOn.includes(signalName(signal)) ?? false;
+}
+
+/** Simplified: only nginx and HAProxy read this time from their configuration, and any number of requests may share a connection. */
+export function keepAliveOf(container: Container, image: Image | undefined): Micros | undefined {
+  const server = serverIn(container);
+  const configured = server?.state ? programNamed(server.name).keepAlive?.(server.state) : undefined;
+  return configured ?? metadataOfServer(container, image)?.keepAlive;
+}
+
+export function routesOf(container: Container): ProxyRoute[] | undefined {
+  const server = serverIn(container);
+  return server?.state ? programNamed(server.name).routes?.(server.state) : undefined;
+}
+
+/** A server such as nginx behaves the same in whichever image it was installed. */
+function metadataOfServer(container: Container, image: Image | undefined): ImageMetadata | undefined {
+  const server = serverIn(container);
+  return server ? (metadataOfProgram(server.name) ?? (image && metadataOfImage(image))) : undefined;
+}

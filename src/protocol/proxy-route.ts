@@ -1,0 +1,10 @@
+/** A request that reaches one of a reverse proxy's sites. */
+export interface ProxyRoute {
+  /** The container's port. */
+  readonly port: number;
+  /** The name that the `Host` header must have. Absent: any. */
+  readonly host?: string;
+  readonly path: string;
+  /** The client must speak TLS. */
+  readonly isSecure?: true;
+}

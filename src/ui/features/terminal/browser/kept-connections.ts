@@ -1,0 +1,60 @@
+/**
+ * The Browser's connections. As a real browser does, it keeps one for its next request to the same host and port, which
+ * therefore reaches the same task. Simplified: it keeps one for each, where a real browser may open six.
+ */
+
+import { staysOpen } from '../../../../lib/clients/keep-alive.ts';
+import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
+import { type OpenRequest, openRequest } from '../../../state/client-requests.ts';
+
+/** The browser's own limit, for a server that never closes an idle connection. */
+const IDLE_MS = 300_000;
+
+type Target = Pick<ConnectCall['target'], 'host' | 'port'>;
+
+/** The last request of each idle connection. Its server may have closed it since. */
+const idle = new Map<string, OpenRequest>();
+
+const keyOf = ({ host, port }: Target): string => `${host}:${port}`;
+
+export type PageRequest = Pick<OpenRequest, 'result' | 'close'>;
+
+/** Sends a request on the target's connection, or on a new one. */
+export function sendKept(call: ConnectCall): PageRequest {
+  const key = keyOf(call.target);
+  const held: ConnectCall = { ...call, request: { ...call.request, keepAlive: true }, hold: true, idleMs: IDLE_MS };
+  const earlier = idle.get(key);
+  idle.delete(key);
+  let request = earlier?.send(held) ?? openRequest(held);
+  let isStopped = false;
+  const answer = async (): Promise<CallResult | null> => {
+    let result = await request.result;
+    if (earlier && !isStopped && isCutOff(result)) {
+      request = openRequest(held);
+      result = await request.result;
+    }
+    if (isStopped) return null;
+    if (result && staysOpen(result)) idle.set(key, request);
+    else request.close();
+    return result;
+  };
+  const close = (): void => {
+    isStopped = true;
+    request.close();
+  };
+  return { result: answer(), close };
+}
+
+/** A browser repeats a request whose old connection turns out to have ended. A rewind ends it without any flow. */
+const isCutOff = (result: CallResult | null): boolean =>
+  result === null || (!result.ok && result.reason === 'connection reset' && result.flow > 0);
+
+export function closeKept(target: Target): void {
+  idle.get(keyOf(target))?.close();
+  idle.delete(keyOf(target));
+}
+
+/** The connections have ended with their cluster. */
+export function forgetKept(): void {
+  idle.clear();
+}
