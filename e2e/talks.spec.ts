@@ -1,7 +1,10 @@
 /** Talks on a projector of 1024x768. Each walk leaves a screenshot of every position in its folder of `test-results`. */
+
 import { readFileSync } from 'node:fs';
 import { expect, type Locator } from '@playwright/test';
+import { plainText } from '../src/course/format/blocks.ts';
 import { rightAnswers } from '../src/course/format/lesson.ts';
+import { readInline } from '../src/course/format/markdown/read-inline.ts';
 import { readTalk } from '../src/course/talks/read-talk.ts';
 import { sceneView } from '../src/course/talks/scene.ts';
 import { positionsOf, questionAt, sceneStop, type Talk } from '../src/course/talks/talk.ts';
@@ -35,14 +38,16 @@ async function expectReadable(
     ? [stop.kind === 'scene' ? stop.scene.steps[position.step]!.title : stop.title]
     : position.phase === 'before'
       ? [predict.question, ...predict.answers]
-      : [predict.question, predict.answers[rightAnswers(predict)[0]!]!, predict.because.replaceAll('`', '')];
-  for (const text of said) {
+      : [predict.question, ...rightAnswers(predict).map((right) => predict.answers[right]!), predict.because];
+  for (const text of said.map((markdown) => plainText(readInline(markdown)))) {
     await expect(area.getByText(text, { exact: true })).toBeInViewport({ ratio: 0.99 });
     expect
       .soft(await smallestType(area.getByText(text, { exact: true })), where)
       .toBeGreaterThanOrEqual(LEAST_TYPE.sentence);
   }
-  await expect(area.getByText('Right answer:')).toHaveCount(predict && position.phase === 'after' ? 1 : 0);
+  await expect(area.getByText('Right answer:')).toHaveCount(
+    predict && position.phase === 'after' ? rightAnswers(predict).length : 0,
+  );
   expect.soft(await smallestType(area.locator('.font-mono')), where).toBeGreaterThanOrEqual(LEAST_TYPE.command);
   const hasTable = (await terminalRows.filter({ hasText: /^ID\s/ }).count()) > 0;
   await expect
@@ -162,6 +167,27 @@ test('the shorter plan shows a request cross the routing mesh @long', async ({ s
   await presenter.stepTo(talk, first + 2);
   await expect(balancer).toBeInViewport();
   await expect(page.locator('[data-request-layer=recap] [data-step-number]')).toHaveText(['1', '2', '3', '4']);
+  await presenter.stepTo(talk, first + 3);
+  await expect(balancer).toBeHidden();
+  await expect(swarm.stage.locator('.overview-trail.typed')).toHaveCount(0);
+});
+
+test('the shorter plan marks the line that proves an answer, and has no label before its term @long', async ({
+  swarm,
+}) => {
+  const { page } = swarm;
+  const presenter = new PresenterBar(page);
+  const talk = shippedTalks()[0]!;
+  const first = positionsOf(talk).findIndex(({ stop }) => stop === 3);
+  const title = page.locator('[data-raft-title]');
+  await page.goto('./?talk=class-45&stop=4');
+  await presenter.expectAt(first + 1);
+  await expect(title).toHaveText('3 of 3 managers');
+  for (const step of [1, 2]) await presenter.stepTo(talk, first + step);
+  const marked = presenter.terminalRows.filter({ has: page.locator('[style*="background-color"]') });
+  await expect(marked).toHaveText([/node5\s+Ready/]);
+  await presenter.toggleControls();
+  await expect(title).toHaveText('Raft: 3 of 3 managers, quorum 2, term 2');
 });
 
 test("a teacher's file is presented once its mistake is fixed @long", async ({ swarm }) => {

@@ -91,6 +91,8 @@ export interface Step {
   draw?: AskedDrawings;
   /** The step's request is followed at once. See `request-to-follow.ts`. */
   follow?: boolean;
+  /** In a scene, the lines of output that contain this text are marked beside the answer. */
+  mark?: string;
   /** Layers and controls that are shown although nothing else in the step needs them. */
   show?: readonly PagePart[];
   /** Layers and controls that are hidden, unless the step needs them. */

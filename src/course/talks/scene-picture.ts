@@ -22,13 +22,16 @@ export function hiddenInScene(scene: Scene, index: number, networks?: readonly s
   return PAGE_PARTS.filter((part) => !shown.includes(part));
 }
 
-/** Before a step has played, its list of backends would give the answer away, and its ranking would be of an older decision. */
+/**
+ * Before a step has played, its list of backends would give the answer away, and its ranking would be of an older decision.
+ * Either stays only if the step before has drawn the same.
+ */
 export function sceneDrawings({ steps }: Scene, { step, phase }: Omit<Position, 'stop'>): AskedDrawings {
   const { draw = {} } = steps[step]!;
   if (phase === 'after' || sceneMoves(steps[step]!).length === 0) return draw;
-  const isOutcome = ([name]: [string, string]): boolean => name === 'backends' || name === 'ranking';
-  return Object.fromEntries([
-    ...Object.entries(draw).filter((entry) => !isOutcome(entry)),
-    ...Object.entries(steps[step - 1]?.draw ?? {}).filter(isOutcome),
-  ]);
+  const drawnBefore: Partial<Record<string, string>> = steps[step - 1]?.draw ?? {};
+  const isOutcome = (name: string): boolean => name === 'backends' || name === 'ranking';
+  return Object.fromEntries(
+    Object.entries(draw).filter(([name, subject]) => !isOutcome(name) || drawnBefore[name] === subject),
+  );
 }

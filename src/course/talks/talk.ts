@@ -1,6 +1,6 @@
 /** A talk is a list of stops that a clicker walks through. This file also says where each press leads. */
 import type { Block } from '../format/blocks.ts';
-import type { Prediction } from '../format/lesson.ts';
+import type { Prediction, Step } from '../format/lesson.ts';
 import { type Scene, sceneMoves } from './scene.ts';
 
 /** The talks that come with Swarmscope. */
@@ -62,8 +62,13 @@ export function positionsOf({ stops }: Talk): Position[] {
 }
 
 /** Returns the question that is open or answered at a position. */
-export function questionAt({ stops }: Talk, { stop, step }: Position): Prediction | undefined {
+export function questionAt(talk: Talk, position: Position): Prediction | undefined {
+  const one = talk.stops[position.stop]!;
+  return one.kind === 'question' ? one.predict : sceneStepAt(talk, position)?.predict;
+}
+
+/** Returns undefined at a stop that is not a scene. */
+export function sceneStepAt({ stops }: Talk, { stop, step }: Position): Step | undefined {
   const one = stops[stop]!;
-  if (one.kind === 'scene') return one.scene.steps[step]!.predict;
-  return one.kind === 'question' ? one.predict : undefined;
+  return one.kind === 'scene' ? one.scene.steps[step] : undefined;
 }

@@ -1,4 +1,5 @@
 /** Checks the scenes and talks that come with Swarmscope in both languages, and the reading of a teacher's own. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { completeLanguages } from '../../content/locales/catalog.ts';
@@ -10,6 +11,8 @@ import { readTalk } from '../../course/talks/read-talk.ts';
 import { SCENE_IDS, type Scene, sceneMoves } from '../../course/talks/scene.ts';
 import { ALWAYS_SHOWN, hiddenInScene, sceneDrawings } from '../../course/talks/scene-picture.ts';
 import { positionsOf, questionAt, TALK_IDS, type Talk } from '../../course/talks/talk.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { complaintsOf } from '../fixtures/visited.ts';
 import { playScene } from './play-scene.ts';
 import { shippedScenes, shippedTalks } from './shipped.ts';
 
@@ -22,13 +25,15 @@ const shownParts = (scene: Scene): string[][] =>
     PAGE_PARTS.filter((part) => ![...ALWAYS_SHOWN, ...hiddenInScene(scene, index)].includes(part)),
   );
 
+const hasOneRightAnswer = ({ right }: Prediction): boolean => typeof right === 'number';
+
 describe.each(['en', ...completeLanguages])('in %s', (language) => {
   const steps = shippedScenes(language).flatMap((scene) => scene.steps);
   const talks = shippedTalks(language);
   const questions: Prediction[] = [
     ...steps.flatMap(({ predict }) => predict ?? []),
     ...talks.flatMap(({ stops }) => stops.flatMap((stop) => (stop.kind === 'question' ? [stop.predict] : []))),
-  ];
+  ].filter(hasOneRightAnswer);
   /** The share of the questions that a student gets right who picks at random among the answers with the best score. */
   const successOf = (score: (answer: string, index: number) => number): number =>
     questions.reduce((sum, { answers, right }) => {
@@ -48,7 +53,7 @@ describe.each(['en', ...completeLanguages])('in %s', (language) => {
     ['second', (_, index) => Number(index === 1)],
     ['third', (_, index) => Number(index === 2)],
   ])('the %s answer is right about as often as any other', (_, score) => {
-    expect(Math.abs(successOf(score) - 1 / 3)).toBeLessThan(0.08);
+    expect(Math.abs(successOf(score) - successOf(() => 0))).toBeLessThan(0.08);
   });
 
   test('the place of a right answer does not tell the place of the next', () => {
@@ -63,6 +68,7 @@ describe.each(['en', ...completeLanguages])('in %s', (language) => {
     const letters = positionsOf(talk)
       .filter(({ phase }) => phase === 'after')
       .flatMap((position) => questionAt(talk, position) ?? [])
+      .filter(hasOneRightAnswer)
       .map(({ right }) => 'ABC'[Number(right)]);
     const counts = [...'ABC'].map((letter) => letters.filter((one) => one === letter).length);
     expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(2);
@@ -105,7 +111,8 @@ test('an open question does not draw its outcome', () => {
       sceneDrawings(scenes.find((scene) => scene.id === id)!, { step, phase }),
     );
   expect(drawn('scale-up', 1)).toEqual([{ leader: '' }, { leader: '', ranking: '' }]);
-  expect(drawn('routing-mesh', 2)).toEqual([{ backends: 'web node1' }, { backends: 'web node2' }]);
+  expect(drawn('routing-mesh', 2)).toEqual([{}, { backends: 'web node2' }]);
+  expect(drawn('service-discovery', 3)).toEqual(Array(2).fill({ backends: 'api node1' }));
 });
 
 test('every file is listed', () => {
@@ -127,6 +134,23 @@ test('the clusters that open the two plans are as their titles say', async () =>
   ]);
   expect(voting!.services).toHaveLength(5);
   expect(voting!.networks!.filter(({ name }) => name !== 'ingress')).toHaveLength(2);
+});
+
+test('the shorter plan updates vote one task at a time, and no visitor notices', async () => {
+  const scene = scenesOf(shippedTalks()[0]!).at(-1)!;
+  const at = scene.steps.findIndex(({ title }) => title === 'A rolling update');
+  const [first, others] = (await playScene(scene)).slice(at);
+  const tagsIn = ({ machines }: Snapshot): string[] =>
+    machines
+      .flatMap(({ containers }) => containers)
+      .flatMap(({ state, image }) => (state === 'running' && /_vote:(\w+)/.exec(image)?.[1]) || []);
+  expect(tagsIn(first!.after)).toEqual(['before', 'before']);
+  expect(tagsIn(others!.after)).toEqual(['after', 'after', 'after']);
+  const states = [...first!.during, ...others!.during];
+  expect(Math.min(...states.map((state) => tagsIn(state).length))).toBe(2);
+  expect(states.flatMap(({ visitors }) => complaintsOf(visitors!.applications))).toEqual([]);
+  const failedIn = ({ network }: Snapshot): number[] => network!.loads.map(({ failed }) => failed);
+  expect(failedIn(others!.after)).toEqual(failedIn(first!.before));
 });
 
 describe('a saved talk of format 1', () => {

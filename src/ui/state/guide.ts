@@ -16,6 +16,8 @@ interface GuideState {
   editingLesson: boolean;
   /** The presenter's content: a scene over the picture, or a slide in its place. */
   stage: 'scene' | 'slide' | null;
+  /** A typed request that has ended before this time belongs to an earlier step of the scene, and is not drawn. */
+  requestsFrom: number;
   /** The cluster is a student's run, opened from the class results. */
   watchingRun: boolean;
 }
@@ -27,6 +29,7 @@ export const useGuide = create<GuideState>()(() => ({
   snippets: [],
   editingLesson: false,
   stage: null,
+  requestsFrom: 0,
   watchingRun: false,
 }));
 

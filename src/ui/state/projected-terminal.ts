@@ -8,6 +8,8 @@ interface ProjectedTerminalState {
   isTyping: boolean;
   /** The host of each command that a scene's step has printed. With null, the last command is shown. */
   stepHosts: readonly string[] | null;
+  /** The lines of output that contain this text prove the answer of a scene's step. */
+  proof: string | null;
   /** The height of the rows that are shown, in pixels. */
   height: number;
 }
@@ -16,6 +18,7 @@ export const useProjectedTerminal = create<ProjectedTerminalState>()(() => ({
   isShown: false,
   isTyping: false,
   stepHosts: null,
+  proof: null,
   height: 0,
 }));
 

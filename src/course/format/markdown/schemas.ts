@@ -143,6 +143,7 @@ export const stepSettingsSchema = v.strictObject({
   spotlight: v.optional(list(name, MAX_LIST)),
   draw: v.optional(drawings),
   follow: v.optional(v.boolean()),
+  mark: v.optional(name),
   show: pageParts,
   hide: pageParts,
 });

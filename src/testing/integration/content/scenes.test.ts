@@ -115,8 +115,10 @@ const checks: Record<string, Checks> = {
       for (const host of ['node2', 'node3'])
         expect(new Set(during.map((state) => raft(state, host).electionTimerStarted)).size).toBeGreaterThan(2);
     },
+    'Raft allows one leader per term.': ({ after }) =>
+      expect([leaders(after), ...managers(after).map(({ term }) => term)]).toEqual(['node1', 2, 2, 2]),
     'The leader is powered off.': expectLeaderPoweredOff,
-    'The followers do not know yet: each waits 10 to 19 seconds for a heartbeat.': ({ after }) => {
+    'The followers do not know yet: each waits 10 to 19 seconds, its election timeout.': ({ after }) => {
       for (const host of ['node2', 'node3']) {
         const { leaderMachine, electionTimeout } = raft(after, host);
         expect(leaderMachine).toBe('node1');
@@ -128,20 +130,21 @@ const checks: Record<string, Checks> = {
       expect(roles(after)).toEqual({ node2: 'follower', node3: 'follower' });
       expect(timeoutAt(after, 'node2') - after.now).toBeLessThan(100_000);
     },
-    'The follower whose election timeout expires first becomes a candidate in term 3.': (stop) => {
+    'A candidate begins a new term, votes for itself and asks the others.': (stop) => {
       expect(timeoutAt(stop.before, 'node2')).toBeLessThan(timeoutAt(stop.before, 'node3'));
       expect(hostsOf(stop, 'raft.election.started')).toEqual(['node2']);
       expect(Math.abs(timeoutAt(stop.before, 'node2') - stop.after.now)).toBeLessThan(100_000);
-      expect(raft(stop.after, 'node2')).toMatchObject({ role: 'candidate', term: 3 });
+      expect(raft(stop.after, 'node2')).toMatchObject({ role: 'candidate', term: 3, votedFor: 'node2' });
     },
-    'Its timer starts again.': ({ after }) => expect(raft(after, 'node2').heldAt).toBe(0),
     'Its request is held on the link.': ({ after }) =>
       expect(heldMessages(after)).toEqual(['raft.vote-request to node3']),
-    'node3 has not voted in term 3, and the log of node2 is as up to date as its own.': (stop) => {
+    "node3 has not voted in term 3, and node2's log of changes is as up to date as its own.": (stop) => {
       expect(decisionOf(stop, 'node3').code).toBe('log-up-to-date');
       expect(heldMessages(stop.after)).toEqual(['raft.vote-reply to node2']);
     },
-    'Two votes of three are a majority.': (stop) =>
+    'Each manager votes once per term, so only one can win.': ({ after }) =>
+      expect([leaders(after), ...managers(after).map(({ votedFor }) => votedFor)]).toEqual(Array(3).fill('node2')),
+    'Two of three are a majority, the quorum.': (stop) =>
       expect(decisionOf(stop, 'node2')).toMatchObject({ yes: 2, needed: 2 }),
     'The old leader restarts, sees the higher term and rejoins as a follower.': ({ before, after }) =>
       expect(raft(after, 'node1')).toMatchObject({
@@ -283,6 +286,8 @@ const checks: Record<string, Checks> = {
     },
   },
   'quorum-lost': {
+    'The quorum is two of three managers.': ({ after }) =>
+      expect([after.quorum?.needed, managers(after).length]).toEqual([2, 3]),
     'Four tasks run on five nodes.': expectFourTasksOnFiveNodes,
     'Two of the three managers fail at once, and their two tasks with them.': ({ before, after }) => {
       expect(Object.keys(roles(after))).toEqual(['node1']);
@@ -307,11 +312,7 @@ const checks: Record<string, Checks> = {
       const [earlier, now] = [clients(before), clients(after)];
       expect((now.failed - earlier.failed) / (now.sent - earlier.sent)).toBe(2 / 5);
     },
-    '--force-new-cluster makes the remaining manager a cluster of its own, with the state it had.': ({
-      before,
-      after,
-      command,
-    }) => {
+    'It makes the remaining manager a cluster of its own, with the state it had.': ({ before, after, command }) => {
       expect(command?.exit).toBe(0);
       expect(raft(after, 'node1')).toMatchObject({ role: 'leader', members: ['node1'] });
       expect(after.tasks.map(({ id }) => id)).toEqual(before.tasks.map(({ id }) => id));
@@ -345,16 +346,23 @@ const checks: Record<string, Checks> = {
   'worker-dies': {
     'Five tasks run on five nodes.': ({ after }) =>
       expect(after.machines.map(({ name }) => containers(after, name).length)).toEqual([1, 1, 1, 1, 1]),
-    'Nothing tells the managers, so they still count five tasks.': ({ after }) =>
-      expect([after.services[0]!.running, containers(after).length]).toEqual([5, 4]),
-    'A worker loses power.': ({ before, after }) => {
-      expect(machine(before, 'node5').role).toBe('worker');
-      expect(machine(after, 'node5').power).toBe(false);
+    'A heartbeat says that its node is alive.': ({ during }) =>
+      expect(during.flatMap(({ nodes }) => nodes.filter(({ silence }) => silence))).toEqual([]),
+    'Only four of the five tasks run, but nothing has told the managers yet.': ({ after }) => {
+      expect([after.services[0]!.running, containers(after).length]).toEqual([5, 4]);
       expect(downNodes(after)).toEqual([]);
     },
     'Its heartbeats stop.': ({ during }) =>
       expect(during.some(({ nodes }) => nodes.some((node) => node.machine === 'node5' && node.silence))).toBe(true),
-    'After a timeout the leader marks node5 Down and replaces its task on another node.': ({ before, after }) => {
+    'After about 15 seconds without a heartbeat, the leader marks node5 Down and replaces its task.': ({
+      before,
+      during,
+      after,
+    }) => {
+      // The last heartbeat came up to 5 seconds before the power failed.
+      const seconds = (during.find((state) => downNodes(state).length > 0)!.now - before.now) / 1e6;
+      expect(seconds).toBeGreaterThan(9);
+      expect(seconds).toBeLessThan(16);
       expect(downNodes(after)).toEqual(['node5']);
       expect([containers(before).length, containers(after).length]).toEqual([4, 5]);
     },
@@ -402,7 +410,7 @@ const checks: Record<string, Checks> = {
       expect(answerers(stop)).toHaveLength(1);
     },
     'Each task answers with its name.': (stop) => expect(output(stop)).toMatch(/^Hostname: web\.[12]$/),
-    'A node does not prefer its own task: it takes all tasks in turn.': (stop) =>
+    "A node's load balancer does not prefer its own task: it takes all tasks in turn.": (stop) =>
       expect(answerers(stop).join()).toMatch(/^(web\.1,web\.2|web\.2,web\.1),\1$/),
     'The mesh cannot help a client that calls a dead node.': (stop) => {
       expect(running(stop.after).filter((task) => task.machine === 'node2')).toHaveLength(2);
@@ -464,7 +472,14 @@ const checks: Record<string, Checks> = {
 };
 
 /** Says for each answer of a question whether the cluster has done that. */
-type Outcome = (stop: PlayedStep) => Record<string, boolean>;
+type Outcome = (stop: PlayedStep) => Record<string, boolean> | Promise<Record<string, boolean>>;
+
+/** Plays a command on node1 in place of the step's own actions. */
+async function succeedsInstead({ scene, index }: PlayedStep, command: string): Promise<boolean> {
+  const probe = { title: '', text: [], run: [`node1: ${command}`, 'wait 30'] };
+  const played = await playScene({ ...scene, steps: [...scene.steps.slice(0, index), probe] });
+  return played.at(-1)!.command?.exit === 0;
+}
 
 /** By scene, the outcome of each question in order. */
 const outcomes: Record<string, Outcome[]> = {
@@ -475,36 +490,31 @@ const outcomes: Record<string, Outcome[]> = {
       'They mark it Down': downNodes(stop.after).length > 0,
     }),
     ({ after }) => ({
-      'Nobody, until node1 is back': !Number.isFinite(timeoutAt(after, 'node2')),
-      'node3, with more time left': timeoutAt(after, 'node3') < timeoutAt(after, 'node2'),
-      'node2, with less time left': timeoutAt(after, 'node2') < timeoutAt(after, 'node3'),
+      node3: timeoutAt(after, 'node3') < timeoutAt(after, 'node2'),
+      node2: timeoutAt(after, 'node2') < timeoutAt(after, 'node3'),
     }),
     ({ after }) => {
       const { role, term } = raft(after, 'node2');
       return {
-        'A candidate in term 3': role === 'candidate' && term === 3,
-        'A candidate in term 2': role === 'candidate' && term === 2,
-        'The leader of term 3': role === 'leader',
+        'a candidate in term 3': role === 'candidate' && term === 3,
+        'a candidate in term 2': role === 'candidate' && term === 2,
+        'the leader of term 3': role === 'leader',
       };
     },
     ({ after }) => {
       const { votedFor } = raft(after, 'node3');
       return {
-        'It votes for node2': votedFor === 'node2',
-        'It votes for itself': votedFor === 'node3',
-        'It refuses the request': !votedFor,
+        'Yes, I vote for you': votedFor === 'node2',
+        'No, I vote for myself': votedFor === 'node3',
+        'Wait, I will ask node1 first': !votedFor,
       };
     },
-    ({ after }) => ({
-      'It waits for node1': roles(after).node2 === 'candidate',
-      'It becomes the leader': leaders(after) === 'node2',
-      'It starts another term': raft(after, 'node2').term > 3,
+    ({ after: { quorum } }) => ({
+      'Three, one per manager': quorum?.needed === 3,
+      'One, only its own': quorum?.needed === 1,
+      'Two of three': quorum?.needed === 2,
     }),
-    ({ after }) => ({
-      'A follower': raft(after, 'node1').leaderMachine === 'node2',
-      'The leader': leaders(after) === 'node1',
-      'A plain worker': machine(after, 'node1').role === 'worker',
-    }),
+    ({ after }) => ({ True: leaders(after) === 'node1', False: raft(after, 'node1').leaderMachine === 'node2' }),
   ],
   'split-vote': [
     ({ after: { quorum } }) => ({
@@ -630,7 +640,7 @@ const outcomes: Record<string, Outcome[]> = {
   ],
   'quorum-lost': [
     ({ after }) => ({
-      'None of the nodes': leaders(after) === '',
+      Nobody: leaders(after) === '',
       'node1, as before': leaders(after) === 'node1',
       'One of the workers': /node[45]/.test(leaders(after)),
     }),
@@ -638,10 +648,10 @@ const outcomes: Record<string, Outcome[]> = {
       const { length } = containers(after);
       return { 'None at all': length === 0, 'Two, as now': length === 2, 'All eight': length === 8 };
     },
-    ({ before, after }) => ({
-      'It has to be created again': after.services.length === 0,
-      'It is kept, without tasks': after.services.length === 1 && after.tasks.length === 0,
-      'It is kept, with its tasks': after.services.length === 1 && taskIds(after) === taskIds(before),
+    async (stop) => ({
+      '`node promote node4 node5`': await succeedsInstead(stop, 'docker node promote node4 node5'),
+      '`node rm --force node2 node3`': await succeedsInstead(stop, 'docker node rm --force node2 node3'),
+      '`swarm init --force-new-cluster`': leaders(stop.after) === 'node1',
     }),
     ({ after }) => {
       const { length } = containers(after);
@@ -668,9 +678,8 @@ const outcomes: Record<string, Outcome[]> = {
   ],
   'rush-hour': [
     (stop) => ({
-      'It adds two replicas': running(stop.after).length > 4,
-      'It changes nothing': taskIds(stop.after) === taskIds(stop.before),
-      'It restarts tasks': newTasks(stop).length > 0,
+      True: newTasks(stop).length > 0,
+      False: taskIds(stop.after) === taskIds(stop.before),
     }),
     (stop) => ({
       'All seven tasks': queuedTasks(stop.after) === taskIds(stop.after),
@@ -697,10 +706,9 @@ const outcomes: Record<string, Outcome[]> = {
         'It waits for node5': same.desiredState === 'running',
       };
     },
-    ({ before, after }) => ({
-      'Its old task again': running(after).some((task) => task.machine === 'node5'),
-      'A task from a fuller node': containers(before).some(({ id }) => !containers(after).some((one) => one.id === id)),
-      'Nothing at all': containers(after, 'node5').length === 0,
+    ({ after }) => ({
+      True: containers(after, 'node5').length === 0,
+      False: running(after).some((task) => task.machine === 'node5'),
     }),
   ],
   'rolling-update': [
@@ -729,9 +737,8 @@ const outcomes: Record<string, Outcome[]> = {
       return { 'Both tasks, in turn': own === 2, 'Its own task, always': own === 4, 'Its own task, mostly': own === 3 };
     },
     (stop) => ({
-      'The replacement task': answerers(stop).length === 1,
-      'None of the tasks': stop.command!.exit !== 0,
-      'Both tasks, in turn': answerers(stop).length === 2,
+      'Yes, the mesh takes over': stop.command!.exit === 0,
+      'No, they get no answer': output(stop).includes('timed out'),
     }),
   ],
   'service-discovery': [
@@ -801,10 +808,11 @@ test.each(scenes)('the notes and the right answers of $id are true, and the othe
       } catch (cause) {
         throw new Error(`“${step.title}” says: ${sentence}`, { cause });
       }
+    if (step.mark) expect(output(stop), step.title).toContain(step.mark);
     if (!step.predict) continue;
     const { question, answers, right } = step.predict;
     const claimed = Object.fromEntries(answers.map((answer, index) => [answer, index === right]));
-    expect(questions.shift()!(stop), question).toEqual(claimed);
+    expect(await questions.shift()!(stop), question).toEqual(claimed);
   }
   expect(questions).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { palettes } from '../../look/palette.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { nodeWithId, splitRef } from '../../state/rows.ts';
 import { refInLine } from './find-in-line.ts';
-import { keepMarked } from './marks.ts';
+import { keepMarked, SELECTED } from './marks.ts';
 import { promptPattern } from './names-in-line.ts';
 
 /** Returns the object that a row names. The host in the prompt does not count. */
@@ -18,7 +18,7 @@ export function refInRow(terminal: Terminal, row: number): ObjectRef | null {
 
 /** Keeps the marks up to date. Returns a function that stops it. */
 export function markSelected(terminal: Terminal): () => void {
-  return keepMarked(terminal, 'selection', (row, ref) =>
+  return keepMarked(terminal, SELECTED, (row, ref) =>
     refInRow(terminal, row) === machineOfNode(ref)
       ? [{ width: terminal.cols, backgroundColor: palettes.dark.line }]
       : [],

@@ -1,35 +1,49 @@
-/** Keeps the marks for the selected or hovered object up to date while the terminal prints and scrolls. */
+/** Keeps the marks for a subject, such as the selected object, up to date while the terminal prints and scrolls. */
 import type { IDecoration, IDecorationOptions, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { throttled } from '../../state/throttle.ts';
 
-/** Output comes in bursts, so the marks are refreshed at most this often. */
-const REFRESH_MS = { selection: 150, hover: 60 } as const;
+export interface Subject<T> {
+  current(): T | null;
+  /** Calls the listener when the subject changes. Returns a function that unsubscribes. */
+  subscribe(listener: () => void): () => void;
+  /** Output comes in bursts, so the marks are refreshed at most this often. */
+  refreshMs: number;
+}
 
-type MarksInRow = (row: number, ref: ObjectRef) => Omit<IDecorationOptions, 'marker'>[];
+const objectIn = (field: 'selection' | 'hover', refreshMs: number): Subject<ObjectRef> => ({
+  current: () => useCluster.getState()[field],
+  subscribe: (listener) => useCluster.subscribe((state, before) => state[field] !== before[field] && listener()),
+  refreshMs,
+});
+
+export const SELECTED: Subject<ObjectRef> = objectIn('selection', 150);
+export const HOVERED: Subject<ObjectRef> = objectIn('hover', 60);
+
+type MarksInRow<T> = (row: number, subject: T) => Omit<IDecorationOptions, 'marker'>[];
 
 /** Returns a function that stops it. */
-export function keepMarked(terminal: Terminal, subject: keyof typeof REFRESH_MS, marksIn: MarksInRow): () => void {
+export function keepMarked<T>(terminal: Terminal, subject: Subject<T>, marksIn: MarksInRow<T>): () => void {
   let marks: (IDecoration | undefined)[] = [];
   const refresh = throttled(() => {
     for (const mark of marks) mark?.marker.dispose();
     marks = [];
-    const ref = useCluster.getState()[subject];
+    const current = subject.current();
     const { type, viewportY, baseY, cursorY } = terminal.buffer.active;
     // Full-screen programs redraw constantly, so they get no marks.
-    if (!ref || type === 'alternate') return;
+    if (!current || type === 'alternate') return;
     for (let row = 0; row < terminal.rows; row++)
-      for (const look of marksIn(row, ref)) {
+      for (const look of marksIn(row, current)) {
         const marker = terminal.registerMarker(viewportY + row - baseY - cursorY);
         marks.push(terminal.registerDecoration({ ...look, marker }));
       }
-  }, REFRESH_MS[subject]);
+  }, subject.refreshMs);
   const later = (): void => {
-    if (useCluster.getState()[subject] || marks.length > 0) refresh(undefined);
+    if (subject.current() || marks.length > 0) refresh(undefined);
   };
   for (const on of [terminal.onWriteParsed, terminal.onScroll, terminal.onResize]) on(later);
-  const unsubscribe = useCluster.subscribe((state, before) => state[subject] !== before[subject] && later());
+  const unsubscribe = subject.subscribe(later);
   later();
   return () => {
     unsubscribe();

@@ -9,7 +9,7 @@ import { palettes } from '../../look/palette.ts';
 import { openPage } from '../../state/asked-page.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { hasManual, manualAddress } from '../../state/manual.ts';
-import { keepMarked } from './marks.ts';
+import { HOVERED, keepMarked } from './marks.ts';
 import { type NameInLine, namesInLine } from './names-in-line.ts';
 
 /** Returns the names in one row of the buffer. Simplified: a name that wraps to the next row is not joined up. */
@@ -51,7 +51,7 @@ function linkOf({ from, to, target }: NameInLine, y: number, hovering: (ref: Obj
 /** Marks every visible mention of the hovered object. */
 function markHovered(terminal: Terminal, host: string): () => void {
   const { inverse: backgroundColor, onInverse: foregroundColor } = palettes.dark;
-  return keepMarked(terminal, 'hover', (row, ref) =>
+  return keepMarked(terminal, HOVERED, (row, ref) =>
     namesAt(terminal, terminal.buffer.active.viewportY + row, host)
       .filter(({ target }) => 'ref' in target && target.ref === ref)
       .map(({ from, to }) => ({ x: from, width: to - from, backgroundColor, foregroundColor })),

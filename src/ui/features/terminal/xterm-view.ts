@@ -6,6 +6,7 @@
 import { t } from '@lingui/core/macro';
 import { Terminal } from '@xterm/xterm';
 import { themeOf } from '../../look/terminal-theme.ts';
+import { markProof } from './mark-proof.ts';
 import '@xterm/xterm/css/xterm.css';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { isPageKeyInTerminal } from '../../actions/keyboard.ts';
@@ -69,6 +70,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   terminal.onResize(({ cols, rows }) => resizeTerminal(host, cols, rows));
   const stopLinks = linkNames(terminal, host, watchHover(terminal, element));
   const stopMarking = markSelected(terminal);
+  const stopProving = markProof(terminal);
   // xterm takes the focus on a mouse event, which not every browser sends for a tap.
   element.addEventListener('click', () => terminal.focus());
   takeDroppedFiles(element, host);
@@ -94,6 +96,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
       tables.stop();
       stopLinks();
       stopMarking();
+      stopProving();
       stopFollowing();
       rows?.stop();
       stopSizing();

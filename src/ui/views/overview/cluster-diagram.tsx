@@ -12,6 +12,7 @@ import { useHasLesson } from '../../state/activity/activity.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useGoalFlags } from '../../state/goal-flags.ts';
+import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { allowFewerSnapshots } from '../../state/snapshot-pace.ts';
 import { boxStyle, type Measure } from '../canvas/geometry.ts';
@@ -55,12 +56,14 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
   const trails = useRef<SVGGElement>(null);
   const theme = useCluster((state) => state.theme);
   const hasChosenRequest = useCluster(({ selection }) => selection?.startsWith('flow:') ?? false);
+  const requestsFrom = useGuide((state) => state.requestsFrom);
   const flags = useGoalFlags((state) => state.flags);
   const { refs: subject, isUrgent: hasSubject } = props.subject;
   const labels = useMemo(() => standingLabels(layout, measure, flags), [layout, measure, flags]);
   const compose = useCallback(
-    (moment: Moment) => markFrame({ layout, labels, measure, theme, hasChosenRequest, hasSubject }, moment),
-    [layout, labels, measure, theme, hasChosenRequest, hasSubject],
+    (moment: Moment) =>
+      markFrame({ layout, labels, measure, theme, hasChosenRequest, hasSubject, requestsFrom }, moment),
+    [layout, labels, measure, theme, hasChosenRequest, hasSubject, requestsFrom],
   );
   useMarkLayer(compose, markers, trails);
   useEffect(allowFewerSnapshots, []);

@@ -14,7 +14,13 @@ const layout = layoutOf(cluster)!;
 const { now } = cluster;
 
 /** Messages that have not ended at `now + later` are highlighted. */
-function frameOf(all: MessageView[], later = 0, changes: Partial<RequestView>[] = [], isStill = false) {
+function frameOf(
+  all: MessageView[],
+  later = 0,
+  changes: Partial<RequestView>[] = [],
+  isStill = false,
+  requestsFrom = 0,
+) {
   const requests = changes.map(
     (change, index): RequestView => ({
       id: index + 1,
@@ -40,7 +46,7 @@ function frameOf(all: MessageView[], later = 0, changes: Partial<RequestView>[] 
   const snapshot = { ...cluster, now: at, messages, recentMessages, highlights, recentRequests: requests };
   const measure = (text) => text.length * 7;
   const setting = { layout, labels: standingLabels(layout, measure), measure, theme: 'light', hasChosenRequest: false };
-  return markFrame(setting, { snapshot, now: at, speed: 1, isStill });
+  return markFrame({ ...setting, requestsFrom }, { snapshot, now: at, speed: 1, isStill });
 }
 
 const midway = (footOf(layout, layout.cards.get('node1')).x + footOf(layout, layout.cards.get('node2')).x) / 2;
@@ -50,6 +56,12 @@ it('leads a request that found a queue full to its task, and marks nothing on th
   const { sprites, trails } = frameOf([], 1_500_000, [{ server: null, status: 0, failure: 'timed out', overloaded }]);
   expect(sprites.flatMap(({ text }) => text || [])).toEqual(['web.4 is overloaded']);
   expect(trails).toMatchObject([{ className: 'overview-trail' }]);
+});
+
+it('leaves out a request that was typed in an earlier step of a scene', () => {
+  const trailsFrom = (time: number) => frameOf([], 1_000_000, [{ kind: 'typed' }], false, time).trails;
+  expect(trailsFrom(now)).toHaveLength(1);
+  expect(trailsFrom(now + 1_000_000)).toEqual([]);
 });
 
 describe('a Raft message in the Overview', () => {

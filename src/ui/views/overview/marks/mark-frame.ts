@@ -29,6 +29,8 @@ export interface Setting {
   hasChosenRequest: boolean;
   /** The caption has a subject, so the labels of steady traffic wait. */
   hasSubject?: boolean;
+  /** A typed request that has ended before this time is left out. */
+  requestsFrom?: number;
 }
 
 interface Parts {
@@ -43,7 +45,7 @@ const MOST_WITH_LABELS = 5;
 const STILL_LEAD = 48;
 
 export function markFrame(setting: Setting, moment: Moment): MarkFrame {
-  const { layout, labels, measure, hasChosenRequest } = setting;
+  const { layout, labels, measure, hasChosenRequest, requestsFrom = 0 } = setting;
   const { snapshot, now, speed } = moment;
   if (snapshot.followed) return { sprites: [], trails: [], changesAt: Number.POSITIVE_INFINITY };
   const messages = messageMarks(snapshot, speed, 'sessions');
@@ -55,7 +57,8 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const isBusy =
     setting.hasSubject || layout.model.islands.length > 0 || (isCrowded && !layout.model.drawings.includes('requests'));
   const isCalmed = layout.model.isCalmed || isBusy || isFocused || (snapshot.story?.phase.is ?? 'recap') !== 'recap';
-  const requests = chosen.length > 0 ? chosen : requestMarks(snapshot, speed, isCalmed);
+  const isCurrent = ({ request }: RequestMark): boolean => request.kind !== 'typed' || request.endedAt >= requestsFrom;
+  const requests = chosen.length > 0 ? chosen : requestMarks(snapshot, speed, isCalmed).filter(isCurrent);
   // A message that will arrive gets its label before one that is lost does.
   const isLost = ({ message }: MessageMark): number => Number(message.dropped !== undefined);
   // A cross on the shared line of the sessions would seem to stop the message that is being followed.
