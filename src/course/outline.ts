@@ -165,6 +165,13 @@ export const paths: readonly Path[] = [
   track(t`Raft exercises`, ['puzzles']),
 ];
 
+/** Returns the lessons that one builds on: those before it on its path, after Essentials. Returns null if it is on no path. */
+export function lessonsBefore(id: string): string[] | null {
+  const path = paths.map(({ chapters }) => chapters.flatMap(({ lessons }) => lessons)).find((ids) => ids.includes(id));
+  if (!path) return null;
+  return [...(isEssential(id) ? [] : ESSENTIALS), ...path.slice(0, path.indexOf(id))];
+}
+
 /** The ids of lessons that are now part of another. They still open, and their saved progress is kept. */
 export const MERGED_LESSONS: ReadonlyMap<string, string> = new Map([
   ['no-rebalancing', 'drain'],

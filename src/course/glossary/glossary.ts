@@ -164,6 +164,10 @@ export const glossary = {
     name: t`Restart policy`,
     definition: t`A service's rule for whether, when and how often a task that has ended is replaced. By default, it is always replaced after 5 seconds.`,
   },
+  'exit-code': {
+    name: t`Exit code`,
+    definition: t`The number that a container's process leaves when it ends. 0 means success, and 137 means that it was killed.`,
+  },
   raft: {
     name: t`Raft`,
     definition: t`The consensus algorithm that keeps the managers' copies of the swarm's state identical. They elect a leader, and each change needs a majority.`,

@@ -1,6 +1,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { mayStillRunText, stillRunningText } from '../../words/findings/node-words.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
+import { isIntroduced } from '../../words/introduced-terms.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
 import { placementText } from '../placement-words.ts';
 import { type Outcome, type Phase, type PhaseWords, taskList } from '../shared-words.ts';
@@ -39,12 +40,18 @@ function failureText({ nodes, outage, isAlike }: Phase<'failed'>): string {
 
 function reactionText({ nodes, role, quorum, leader, isDoubtful, awaited }: Phase<'failed'>): string {
   const { reachable, total, needed } = quorum;
-  if (reachable < needed) return t`The swarm has no quorum, so nobody reacts.`;
+  if (reachable < needed)
+    return isIntroduced('quorum')
+      ? t`The swarm has no quorum, so nobody reacts.`
+      : t`The managers have no majority, so nobody reacts.`;
   if (role === 'leader' && nodes.length > 1)
     return t`One of them was the leader, and the other managers do not know yet.`;
   if (role === 'leader') return t`It was the leader, and the other managers do not know yet.`;
   if (role === 'manager' && (awaited || isDoubtful)) return t`The other managers may not all reach each other.`;
-  if (role === 'manager') return t`${reachable} of ${total} managers are still a majority, so the quorum holds.`;
+  if (role === 'manager')
+    return isIntroduced('quorum')
+      ? t`${reachable} of ${total} managers are still a majority, so the quorum holds.`
+      : t`${reachable} of ${total} managers are still a majority.`;
   if (leader === null) return t`The swarm has no working leader, so nobody reacts yet.`;
   return t`The leader does not know yet, but will notice the missing heartbeats.`;
 }

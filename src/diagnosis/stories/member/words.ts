@@ -1,4 +1,5 @@
 import { plural, t } from '@lingui/core/macro';
+import { isIntroduced } from '../../words/introduced-terms.ts';
 import { toleranceText } from '../../words/tolerance.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
 import type { Outcome, PhaseWords } from '../shared-words.ts';
@@ -32,7 +33,9 @@ export const memberPhases = {
         );
       case 'log-copied':
         return say(
-          t`The leader copies its Raft log to ${node}.`,
+          isIntroduced('log')
+            ? t`The leader copies its Raft log to ${node}.`
+            : t`The leader copies the swarm's state to ${node}.`,
           t`Every manager keeps the swarm's whole state, so that it can take over.`,
         );
       case 'registers':

@@ -1,19 +1,20 @@
 import { t } from '@lingui/core/macro';
 import type { ReturnedNode } from '../../../protocol/story.ts';
+import { isIntroduced } from '../../words/introduced-terms.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
 import { interruptedText } from '../leader/words.ts';
 import { type Outcome, type PhaseWords, startText, taskList } from '../shared-words.ts';
+
+const recordText = (): string =>
+  isIntroduced('log')
+    ? t`It still has its Raft log, a manager’s record of the swarm.`
+    : t`It still has its copy of the swarm's state.`;
 
 export const returnPhases = {
   returning: (phase) => {
     const nodes = listOf(phase.nodes);
     if (phase.nodes.length > 1) return say(t`${nodes} are back.`, t`They contact the managers to rejoin the swarm.`);
-    return say(
-      t`${nodes} is back.`,
-      phase.isManager
-        ? t`It still has its Raft log, a manager’s record of the swarm.`
-        : t`It contacts a manager to rejoin the swarm.`,
-    );
+    return say(t`${nodes} is back.`, phase.isManager ? recordText() : t`It contacts a manager to rejoin the swarm.`);
   },
   healed: ({ ahead, isPartial, ...phase }) => {
     const [nodes, node] = [listOf(phase.nodes), ahead?.node];

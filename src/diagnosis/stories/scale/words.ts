@@ -1,5 +1,6 @@
 import { plural, t } from '@lingui/core/macro';
 import type { ServiceChange } from '../../../protocol/story.ts';
+import { isIntroduced } from '../../words/introduced-terms.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
 import { placementText } from '../placement-words.ts';
 import { type Outcome, type PhaseWords, taskList } from '../shared-words.ts';
@@ -10,7 +11,7 @@ export const scalePhases = {
   created: (phase) => {
     const tasks = taskList(phase);
     return say(
-      t`The orchestrator creates ${tasks}.`,
+      isIntroduced('orchestrator') ? t`The orchestrator creates ${tasks}.` : t`The leader creates ${tasks}.`,
       phase.staysNew ? t`A task is New until its networking is set up.` : t`The scheduler picks a node for each task.`,
     );
   },

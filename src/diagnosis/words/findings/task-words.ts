@@ -4,14 +4,19 @@ import { t } from '@lingui/core/macro';
 import type { ExitFigures } from '../../../protocol/finding.ts';
 import { memoryAdvice, wrongPlatformAdvice } from '../container-remedies.ts';
 import { errorText } from '../docker-terms.ts';
+import { isIntroduced } from '../introduced-terms.ts';
 import { type Explanation, explanationOf } from './words.ts';
 
 /** The errors of common resolvers and servers for a name that DNS does not know. */
 const UNKNOWN_NAME =
   /host not found|name not found|no such host|could not translate host name|name or service not known|ENOTFOUND/i;
 
+/** The exit code after SIGKILL. */
+const KILLED = 137;
+
 export function exitText({ task, node, exitCode }: Pick<ExitFigures, 'task' | 'node' | 'exitCode'>): string {
   if (exitCode === null || !node) return t`${task} has ended.`;
+  if (exitCode === KILLED && !isIntroduced('exit-code')) return t`${task} on ${node} was killed.`;
   return t`${task} on ${node} exited with code ${exitCode}.`;
 }
 

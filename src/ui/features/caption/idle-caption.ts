@@ -3,6 +3,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { shallow } from 'zustand/shallow';
 import { i18n } from '#i18n';
+import { isIntroduced } from '../../../diagnosis/words/introduced-terms.ts';
 import { toleranceText } from '../../../diagnosis/words/tolerance.ts';
 import { type CaptionText, code, say } from '../../../diagnosis/words/wording.ts';
 import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
@@ -86,7 +87,7 @@ function describeRaft({ quorum }: Cluster, reach: Reachability): CaptionText {
   const leader = reach.leader ?? '';
   const term = quorum?.term ?? 0;
   return say(
-    term > 0 ? t`${leader} is the leader in term ${term}.` : t`${leader} is the leader.`,
+    term > 0 && isIntroduced('term') ? t`${leader} is the leader in term ${term}.` : t`${leader} is the leader.`,
     toleranceText({ ...reach, reachable: reach.group.length }),
   );
 }

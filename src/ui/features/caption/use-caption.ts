@@ -14,6 +14,7 @@ import { useFailureTest } from '../../state/failure-test.ts';
 import { followedIn } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { usePendingTerms } from '../../state/pending-terms.ts';
 import { useSettings } from '../../state/settings.ts';
 import { useShownStory } from '../../state/stories.ts';
 import type { Caption, Reader } from './caption-text.ts';
@@ -34,6 +35,7 @@ export const useIsGuided = (): boolean =>
 export function useCaption(parts: StoryParts | null): Caption {
   const settings = useReaderSettings();
   const story = useShownStory();
+  const pendingTerms = usePendingTerms((state) => state.terms);
   const known = useRef<Caption>(undefined);
   const latest = useCluster((state) => {
     const { snapshot } = state;
@@ -42,7 +44,7 @@ export function useCaption(parts: StoryParts | null): Caption {
     known.current = keep(known.current, caption);
     return known.current;
   });
-  return useReadingTime(latest, [parts, ...Object.values(settings)]);
+  return useReadingTime(latest, [parts, pendingTerms, ...Object.values(settings)]);
 }
 
 type ReaderSettings = Pick<Reader, 'level' | 'invites' | 'isWatched' | 'hasMoves' | 'report' | 'stepBeganAt'>;

@@ -4,9 +4,18 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import type { PagePart } from '../../../course/format/page-parts.ts';
+import { termsInTalk } from '../../../course/glossary/introductions.ts';
 import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../../course/talks/scene.ts';
 import { hiddenInScene, sceneDrawings } from '../../../course/talks/scene-picture.ts';
-import { type Position, positionsOf, sceneStop, TALK_IDS, type Talk, talkOfScene } from '../../../course/talks/talk.ts';
+import {
+  type Position,
+  positionsOf,
+  sceneStepAt,
+  sceneStop,
+  TALK_IDS,
+  type Talk,
+  talkOfScene,
+} from '../../../course/talks/talk.ts';
 import { type Fault, isRaftMove } from '../../../protocol/faults.ts';
 import { type Direction, onClicker } from '../../actions/clicker.ts';
 import { leaveStory } from '../../actions/follow-request.ts';
@@ -25,6 +34,7 @@ import { isFollowing } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { onCommandNeedsTime } from '../../state/paused-commands.ts';
+import { limitTerms } from '../../state/pending-terms.ts';
 import { stopTyping, useProjectedTerminal } from '../../state/projected-terminal.ts';
 import { useRaftPanel } from '../../state/raft-panel.ts';
 import { useSettings } from '../../state/settings.ts';
@@ -109,6 +119,7 @@ function listen(): void {
     useSettings.subscribe(hideParts),
     usePresenter.subscribe(saveTalk),
     usePresenter.subscribe(showCommands),
+    usePresenter.subscribe(limitLabels),
     useCluster.subscribe((state, before) => {
       if (state.view !== before.view) hideParts();
       if (state.entry !== before.entry) saveTalk(get());
@@ -134,12 +145,13 @@ const runsOn = (state: ClusterState): boolean => state.time.playing && !isFollow
 
 function endTalk(): Promise<void> {
   abandon.abort();
-  useGuide.setState({ stage: null });
+  useGuide.setState({ stage: null, requestsFrom: 0 });
   useSpotlight.setState({ names: [] });
   useHiddenParts.setState({ hidden: [] });
   showDrawings();
   set(begun);
-  useProjectedTerminal.setState({ stepHosts: null });
+  useProjectedTerminal.setState({ stepHosts: null, proof: null });
+  limitTerms(null);
   return runs;
 }
 
@@ -317,6 +329,7 @@ async function run(scene: Scene, steps: number, playsNext: boolean, isWatched: b
     if (hasOpenedStory) await openStory(scene.steps[step]!, stepBegan, isWatched ? 'first' : 'last', take.abandon);
     if (take.abandon.aborted) return;
     waitsAt = now;
+    useGuide.setState({ requestsFrom: phase === 'before' ? now : stepBegan });
     set({ status: 'waiting' });
   } catch (error) {
     if (take.abandon.aborted) return;
@@ -327,6 +340,7 @@ async function run(scene: Scene, steps: number, playsNext: boolean, isWatched: b
 
 function onStep(at: number): void {
   stepBegan = at;
+  useGuide.setState({ requestsFrom: at });
   set({ commandHosts: [] });
 }
 
@@ -338,9 +352,17 @@ function onCommand(host: string): void {
 function showCommands({ talk, positions, at, status, commandHosts }: PresenterState): void {
   const hasBegun = status !== 'loading' && positions[at]?.phase === 'after';
   const stepHosts = !talk || status === 'improvising' ? null : hasBegun ? commandHosts : [];
-  useProjectedTerminal.setState({ stepHosts });
+  const proof = talk && hasBegun && status === 'waiting' ? (sceneStepAt(talk, positions[at]!)?.mark ?? null) : null;
+  useProjectedTerminal.setState({ stepHosts, proof });
   // A phone has its usual terminal, which unfolds for them.
   if (stepHosts) choosePanel(stepHosts.length > 0 ? 'terminal' : 'inspector');
+}
+
+/** A teacher's own talk keeps the full labels, and so does a cluster that the speaker has taken over. */
+function limitLabels(state: PresenterState): void {
+  const { talk, positions, at } = state;
+  const isGuided = talk !== null && !('own' in sourceOf(talk)) && !showsEverything(state);
+  limitTerms(isGuided ? termsInTalk(talk, positions[at]!) : null);
 }
 
 function showView(scene: Scene, { step, phase }: Position): void {
@@ -375,6 +397,7 @@ function partsToHide(state: PresenterState): PagePart[] {
 function improvise(): boolean {
   if (isBuilding || useGuide.getState().stage !== 'scene') return false;
   abandon.abort();
+  useGuide.setState({ requestsFrom: 0 });
   set({ status: 'improvising' });
   return true;
 }

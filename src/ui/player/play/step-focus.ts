@@ -2,6 +2,7 @@
 
 import { movesOf } from '../../../course/format/lesson.ts';
 import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
+import { termsInLesson } from '../../../course/glossary/introductions.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { namedParts } from '../../../course/steps/named-parts.ts';
 import { hiddenParts, STORY_PARTS } from '../../../course/steps/step-parts.ts';
@@ -11,9 +12,11 @@ import { releaseStepRows } from '../../state/dock.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { limitTerms } from '../../state/pending-terms.ts';
 import { useSettings } from '../../state/settings.ts';
 import { dismissRecaps, useStories } from '../../state/stories.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
+import { lessonSources } from '../store/course.ts';
 import { type LessonState, stepOf, useLesson, visitOf } from '../store/lesson-store.ts';
 import { placeOf } from './step-places.ts';
 import { viewOf } from './step-settings.ts';
@@ -69,6 +72,7 @@ function hideParts(): void {
   const state = useLesson.getState();
   const [hidden, step] = [partsToHide(), stepOf(state)];
   useHiddenParts.setState({ hidden });
+  limitTerms(state.lesson && termsInLesson(state.lesson, state.stepIndex, lessonSources));
   const speaksFreely = !step || hidden.length === 0 || namedParts(step, []).includes('caption');
   useGuide.setState({ stepBeganAt: speaksFreely ? null : (visitOf(state, state.reached).start?.now ?? 0) });
 }

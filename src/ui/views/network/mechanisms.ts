@@ -1,7 +1,9 @@
 /** The mechanisms that a packet meets, from the DNS lookup to the task, each with its real addresses. */
+
 import { t } from '@lingui/core/macro';
 import { addressOf } from '../../../diagnosis/requests/names.ts';
 import type { Route } from '../../../diagnosis/requests/route.ts';
+import { isIntroduced } from '../../../diagnosis/words/introduced-terms.ts';
 import type { Hop } from '../../../protocol/network-view.ts';
 import type { Exchange } from '../../../protocol/request-story.ts';
 import { type Crossing, TUNNEL_PARTS } from './crossing.ts';
@@ -88,7 +90,7 @@ export function tunnel({ outer: { network, vni }, reached }: Crossing): Mechanis
   const hint = t`The real network routes by the nodes' addresses on the outside. VNI ${vni} stands for the overlay network “${network}”.`;
   const parts: Mechanism[] = [
     { id: 'wrap', title: t`Wrap` },
-    { id: 'wire', title: t`VXLAN tunnel`, hint },
+    { id: 'wire', title: isIntroduced('vxlan') ? t`VXLAN tunnel` : t`Tunnel`, hint },
     { id: 'unwrap', title: t`Unwrap` },
   ];
   return parts.slice(0, TUNNEL_PARTS.indexOf(reached) + 1);

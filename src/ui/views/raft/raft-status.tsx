@@ -1,10 +1,12 @@
 /** The count above the ring: how far the managers are from a majority. */
+
 import { t } from '@lingui/core/macro';
 import { Check, X } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import { majorityOf } from '../../../protocol/reachability.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { usePendingTerms } from '../../state/pending-terms.ts';
 import type { Manager } from './managers.ts';
 import { raftStatus, refusedDemotion, type Tally, without } from './status-text.ts';
 
@@ -12,6 +14,8 @@ export function RaftStatus({ managers, now }: { managers: readonly Manager[]; no
   const links = useCluster((state) => state.snapshot?.links);
   const quorum = useCluster((state) => state.snapshot?.quorum ?? null);
   const refusal = useCluster(({ snapshot }) => snapshot && refusedDemotion(snapshot));
+  // The wording depends on the terms that a lesson has introduced.
+  usePendingTerms();
   const { text, tally, isHealthy } = raftStatus(managers, { links, quorum }, now);
   const color = isHealthy && !refusal ? 'text-accent' : 'text-danger';
   return (

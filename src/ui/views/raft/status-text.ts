@@ -1,6 +1,8 @@
 /** Says how far the leader or a candidate is from a majority. */
+
 import { plural, t } from '@lingui/core/macro';
 import { refusalOf } from '../../../diagnosis/findings/command-refused/refusals.ts';
+import { isIntroduced } from '../../../diagnosis/words/introduced-terms.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { exchangeRaft, majorityOf } from '../../../protocol/reachability.ts';
 import type { RaftView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -65,7 +67,10 @@ export function raftStatus(
   if (leader) {
     const tally = contactTally(leader, managers, links, now);
     const [count, total, quorum] = [tally.yes.length, tally.members.length, majorityOf(tally.members.length)];
-    return { text: t`${count} of ${total} in contact, quorum is ${quorum}`, tally, isHealthy: count >= quorum };
+    const text = isIntroduced('quorum')
+      ? t`${count} of ${total} in contact, quorum is ${quorum}`
+      : t`${count} of ${total} in contact`;
+    return { text, tally, isHealthy: count >= quorum };
   }
   const candidate = newestWithRole(managers, 'candidate');
   if (candidate) {
@@ -78,7 +83,10 @@ export function raftStatus(
   const yes = managers.filter((manager) => manager.isMember && isRunning(manager)).map(({ name }) => name);
   const [count, total, quorum] = [yes.length, members.length, majorityOf(members.length)];
   const tally = { yes, no: without(members, yes), members };
-  return { text: t`No leader: ${count} of ${total} running, quorum is ${quorum}`, tally, isHealthy: false };
+  const text = isIntroduced('quorum')
+    ? t`No leader: ${count} of ${total} running, quorum is ${quorum}`
+    : t`No leader: ${count} of ${total} running`;
+  return { text, tally, isHealthy: false };
 }
 
 /** Gives the count behind the latest command's refusal to demote a manager, for as long as that count holds. */

@@ -1,6 +1,7 @@
 /** Decides which messages between nodes are drawn, and how. */
 
 import { t } from '@lingui/core/macro';
+import { isIntroduced } from '../../../../diagnosis/words/introduced-terms.ts';
 import type { ShownMessages } from '../../../../protocol/highlight.ts';
 import { raftMessageType } from '../../../../protocol/raft-messages.ts';
 import type { MessageView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
@@ -26,11 +27,15 @@ export function messageLook(message: MessageView, snapshot: Snapshot, shown: Sho
   const { kind, ok, note, term = 0 } = message;
   const type = raftMessageType(kind);
   if (!type) return shown === 'sessions' ? sessionLook(message, snapshot) : null;
-  if (type === 'vote-request') return { kind: 'vote', label: t`RequestVote, term ${term}` };
+  // The Raft view shows each manager's term throughout.
+  const namesTerm = shown === 'raft' || isIntroduced('term');
+  if (type === 'vote-request')
+    return { kind: 'vote', label: namesTerm ? t`RequestVote, term ${term}` : t`Vote for me` };
   if (type.includes('vote') || type === 'timeout-now') return { kind: 'vote', label: messageLabel(type, ok) };
   if (type === 'heartbeat' || (type === 'heartbeat-reply' && shown === 'raft')) return { kind: 'heartbeat', label: '' };
   if (shown === 'raft') return { kind: 'entries', label: messageLabel(type, ok) };
-  if (message.raft?.previous?.index === 0) return { kind: 'entries', label: t`Copy of the log` };
+  if (message.raft?.previous?.index === 0)
+    return { kind: 'entries', label: isIntroduced('log') ? t`Copy of the log` : t`Copy of the state` };
   return type === 'append' && note ? { kind: 'entries', label: '' } : null;
 }
 

@@ -11,6 +11,7 @@ import {
   isWrite,
 } from '../../../../diagnosis/requests/commands.ts';
 import { routeOf } from '../../../../diagnosis/requests/route.ts';
+import { isIntroduced } from '../../../../diagnosis/words/introduced-terms.ts';
 import { containerTitle } from '../../../../diagnosis/words/names.ts';
 import { type CaptionText, duration, listOf, say } from '../../../../diagnosis/words/wording.ts';
 import { numberText } from '../../../../lib/number-text.ts';
@@ -203,7 +204,8 @@ function wayText({ step }: Followed): string {
     return t`It stays on ${node}, within the network ${network}.`;
   }
   const { from, to } = tunnel;
-  if (!explainsTunnel) return t`The overlay network ${network} carries it from ${from} to ${to}.`;
+  if (!explainsTunnel || !isIntroduced('vxlan'))
+    return t`The overlay network ${network} carries it from ${from} to ${to}.`;
   return tunnel.encrypted
     ? t`On the overlay network ${network}, ${from} wraps (VXLAN) and encrypts the packet for ${to}.`
     : t`On the overlay network ${network}, ${from} wraps the packet (VXLAN), and ${to} unwraps it.`;

@@ -1,6 +1,8 @@
 /** The short texts of a followed request: on its packet, and for its chapters. */
+
 import { t } from '@lingui/core/macro';
 import { commandOf, failsHandshake, isProbe } from '../../../../diagnosis/requests/commands.ts';
+import { isIntroduced } from '../../../../diagnosis/words/introduced-terms.ts';
 import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import type { Hop } from '../../../../protocol/network-view.ts';
 import type { Exchange, Place, RequestStep } from '../../../../protocol/request-story.ts';
@@ -91,9 +93,12 @@ export function packetLabel({ step, exchange }: Followed, snapshot: Snapshot): P
     receiver: end ? placeName(end, snapshot) : exchange.flow.target.host,
     content,
     network: networkText(step),
-    tunnel: step.tunnel && !passesMesh(step) ? t`VXLAN: ${from} to ${to}` : '',
+    tunnel: step.tunnel && !passesMesh(step) ? tunnelText(from, to) : '',
   };
 }
+
+const tunnelText = (from: string, to: string): string =>
+  isIntroduced('vxlan') ? t`VXLAN: ${from} to ${to}` : t`from ${from} to ${to}`;
 
 const machineOf = (place: Place): string => ('machine' in place ? place.machine : '');
 

@@ -1,6 +1,8 @@
 /** The picture has no legend. A mark is named while it is new, and whenever a lesson asks for it. */
+
 import { t } from '@lingui/core/macro';
 import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
+import { isIntroduced } from '../../../../diagnosis/words/introduced-terms.ts';
 import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { ServiceChange } from '../../../../protocol/story.ts';
@@ -21,15 +23,17 @@ export function namedMarks(snapshot: Snapshot, events: readonly TraceEvent[], as
   const named: NamedMark[] = [];
   if ((quorum?.members.length ?? 0) > 1) {
     if (story && 'services' in story.phase) named.push({ mark: 'entries', text: entryText(story.phase.services) });
-    else if (isNew('raft.member.add')) named.push({ mark: 'heartbeat', text: t`Raft heartbeat` });
+    else if (isNew('raft.member.add') && isIntroduced('raft') && isIntroduced('heartbeat'))
+      named.push({ mark: 'heartbeat', text: t`Raft heartbeat` });
   }
-  if ((asked.session ?? asked['node-heartbeat']) !== undefined || (nodes.length > 1 && isNew('node.joined')))
+  const isSessionNew = nodes.length > 1 && isNew('node.joined') && isIntroduced('heartbeat');
+  if ((asked.session ?? asked['node-heartbeat']) !== undefined || isSessionNew)
     named.push({ mark: 'node-heartbeat', text: t`heartbeats in, tasks out` });
   return named;
 }
 
 function entryText([change, ...others]: readonly ServiceChange[]): string {
-  if (!change || change.to === null || others.length > 0) return t`log entry`;
+  if (!change || change.to === null || others.length > 0) return isIntroduced('log') ? t`log entry` : t`a change`;
   const { name: service, to: count } = change;
-  return t`log entry: ${count} × ${service} desired`;
+  return isIntroduced('log') ? t`log entry: ${count} × ${service} desired` : t`${count} × ${service} desired`;
 }

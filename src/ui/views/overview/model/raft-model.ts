@@ -1,6 +1,8 @@
 /** The state of the Raft group, and the links between its members. */
-import { t } from '@lingui/core/macro';
+
+import { plural, t } from '@lingui/core/macro';
 import { hasNoRunningManager, workingQuorum } from '../../../../diagnosis/facts/working-quorum.ts';
+import { isIntroduced } from '../../../../diagnosis/words/introduced-terms.ts';
 import { raftBlockOf } from '../../../../protocol/reachability.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { machineNamed } from '../../../state/rows.ts';
@@ -31,7 +33,7 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
   }
   if (stale) {
     const unknown = stale.cause === 'no-leader' ? t`Raft: no known leader` : t`Raft: state unknown`;
-    const titles = [stale.cause === 'lost-quorum' ? t`Raft: quorum lost` : unknown];
+    const titles = [stale.cause === 'lost-quorum' && isIntroduced('quorum') ? t`Raft: quorum lost` : unknown];
     return { titles, hasQuorum: false, links: [], isLone: false };
   }
   const { members, needed, term, leader, staleLeader } = quorum;
@@ -42,17 +44,27 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
   const total = members.length;
   const up = members.filter(({ reachable }) => reachable).length;
   const hasQuorum = up >= needed;
-  const isWatched = machines.some(({ known }) => known === 'node');
+  const hidesTerm = machines.some(({ known }) => known === 'node') || !isIntroduced('term');
   const counts = t`Raft: ${up} of ${total} managers, quorum ${needed}`;
-  let titles = isWatched ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
-  if (!hasQuorum) titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`, t`Raft: quorum lost`];
+  let titles = hidesTerm ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
+  if (!isIntroduced('quorum')) titles = plainTitles(up, total, hasQuorum, hasLeader);
+  else if (!hasQuorum)
+    titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`, t`Raft: quorum lost`];
   else if (!hasLeader && staleLeader)
     titles = [t`Raft: no working leader, ${up} of ${total} managers`, t`Raft: no working leader`];
   else if (!hasLeader) titles = [t`Raft: no leader, ${up} of ${total} managers, quorum ${needed}`, t`Raft: no leader`];
   else if (total === 1)
-    titles = [...(isWatched ? [] : [t`Raft: 1 of 1 manager, term ${term}`]), t`Raft: 1 of 1 manager`];
+    titles = [...(hidesTerm ? [] : [t`Raft: 1 of 1 manager, term ${term}`]), t`Raft: 1 of 1 manager`];
   else titles.push(t`Raft: ${up} of ${total} managers`);
   return { titles, hasQuorum, links: raftLinks(snapshot), isLone: total === 1 && hasQuorum && hasLeader };
+}
+
+/** These are for a student who does not know the quorum yet, and perhaps not Raft either. */
+function plainTitles(up: number, total: number, hasQuorum: boolean, hasLeader: boolean): string[] {
+  const count = plural(total, { one: `${up} of # manager`, other: `${up} of # managers` });
+  const trouble = hasQuorum ? t`no leader` : t`no majority`;
+  const titles = hasQuorum && hasLeader ? [count] : [`${count}, ${trouble}`, trouble];
+  return isIntroduced('raft') ? titles.map((title) => `Raft: ${title}`) : titles;
 }
 
 /** Links every leader and candidate with all members, and every follower with the leader that it still believes in. */

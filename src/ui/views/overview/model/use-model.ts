@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { filterSnapshot, useFilter } from '../../../state/filter.ts';
+import { usePendingTerms } from '../../../state/pending-terms.ts';
 import { usePreview } from '../../../state/preview-state.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { withPreview } from '../../canvas/with-preview.ts';
@@ -41,6 +42,7 @@ export function useOverviewModel(): ModelState {
       usePreview.subscribe(update),
       useDrawings.subscribe(update),
       useFilter.subscribe(update),
+      usePendingTerms.subscribe(update),
     ];
     return () => {
       for (const stop of stops) stop();
