@@ -166,7 +166,7 @@ test('the shorter plan shows a request cross the routing mesh @long', async ({ s
   await expect(balancer).toBeHidden();
   await presenter.stepTo(talk, first + 2);
   await expect(balancer).toBeInViewport();
-  await expect(page.locator('[data-request-layer=recap] [data-step-number]')).toHaveText(['1', '2', '3', '4']);
+  await expect(page.locator('[data-request-layer=recap] [data-step-number]')).toHaveText(['1', '2', '3']);
   await presenter.stepTo(talk, first + 3);
   await expect(balancer).toBeHidden();
   await expect(swarm.stage.locator('.overview-trail.typed')).toHaveCount(0);

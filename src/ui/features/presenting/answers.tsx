@@ -15,7 +15,9 @@ export function OpenQuestion({ predict, className }: { predict: Prediction; clas
   return (
     <>
       <p className="font-bold">
-        <InlineText text={predict.question} />
+        <span>
+          <InlineText text={predict.question} />
+        </span>
         {rightAnswers(predict).length > 1 && <span className="font-normal"> ({t`Choose all that apply`})</span>}
       </p>
       <ol aria-label={t`Answers`} className={`grid gap-[0.4em] text-[0.9em] ${className}`}>
