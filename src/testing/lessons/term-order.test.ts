@@ -3,14 +3,9 @@ import { describe, expect, test } from 'vitest';
 import type { Step } from '../../course/format/lesson.ts';
 import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
 import { glossary, TERM_IDS, type TermId } from '../../course/glossary/glossary.ts';
-import {
-  stepsOfStop,
-  stepTexts,
-  termsInLesson,
-  termsInTalk,
-  termsOfStep,
-} from '../../course/glossary/introductions.ts';
 import { isEssential } from '../../course/outline.ts';
+import { stepTexts, termsInLesson, termsOfStep } from '../../course/steps/introductions.ts';
+import { stepsOfStop, termsInTalk } from '../../course/talks/talk-terms.ts';
 import { LABEL_TERMS } from '../../diagnosis/words/introduced-terms.ts';
 import { shippedTalks } from '../talks/shipped.ts';
 import { courseFiles, courseLessons } from './course-files.ts';

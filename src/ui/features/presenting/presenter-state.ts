@@ -4,7 +4,6 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import type { PagePart } from '../../../course/format/page-parts.ts';
-import { termsInTalk } from '../../../course/glossary/introductions.ts';
 import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../../course/talks/scene.ts';
 import { hiddenInScene, sceneDrawings } from '../../../course/talks/scene-picture.ts';
 import {
@@ -16,6 +15,7 @@ import {
   type Talk,
   talkOfScene,
 } from '../../../course/talks/talk.ts';
+import { termsInTalk } from '../../../course/talks/talk-terms.ts';
 import { type Fault, isRaftMove } from '../../../protocol/faults.ts';
 import { type Direction, onClicker } from '../../actions/clicker.ts';
 import { leaveStory } from '../../actions/follow-request.ts';

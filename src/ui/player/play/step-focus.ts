@@ -2,8 +2,8 @@
 
 import { movesOf } from '../../../course/format/lesson.ts';
 import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
-import { termsInLesson } from '../../../course/glossary/introductions.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
+import { termsInLesson } from '../../../course/steps/introductions.ts';
 import { namedParts } from '../../../course/steps/named-parts.ts';
 import { hiddenParts, STORY_PARTS } from '../../../course/steps/step-parts.ts';
 import type { Finding } from '../../../protocol/finding.ts';

@@ -3,7 +3,6 @@ import { type Text, textsOf } from '../format/blocks.ts';
 import { blocksOf, type Lesson, type Step } from '../format/lesson.ts';
 import { readInline } from '../format/markdown/read-inline.ts';
 import { lessonsBefore } from '../outline.ts';
-import type { Position, Stop, Talk } from '../talks/talk.ts';
 
 /** Returns all running text of a step. */
 export function stepTexts(step: Step): Text[] {
@@ -16,15 +15,6 @@ export function stepTexts(step: Step): Text[] {
     ...clues,
   ];
   return [...blocksOf(step).flatMap(textsOf), ...lines.map(readInline)];
-}
-
-/** Returns the steps of a stop. A slide counts as one, with its speaker notes. */
-export function stepsOfStop(stop: Stop): readonly Step[] {
-  if (stop.kind === 'scene') return stop.scene.steps;
-  const { title, blocks, notes } = stop;
-  return [
-    { title, text: [], blocks: [...blocks, ...notes], ...(stop.kind === 'question' && { predict: stop.predict }) },
-  ];
 }
 
 export const termsOfStep = (step: Step): string[] =>
@@ -43,10 +33,4 @@ export function termsInLesson(lesson: Lesson, index: number, files: ReadonlyMap<
     ...earlier.flatMap((id) => termsOfFile(files.get(id)!)),
     ...lesson.steps.slice(0, index + 1).flatMap(termsOfStep),
   ];
-}
-
-/** A talk relies on no lesson, and a scene that is presented alone relies on no other. */
-export function termsInTalk({ stops }: Talk, { stop, step }: Pick<Position, 'stop' | 'step'>): string[] {
-  const soFar = [...stops.slice(0, stop).flatMap(stepsOfStop), ...stepsOfStop(stops[stop]!).slice(0, step + 1)];
-  return soFar.flatMap(termsOfStep);
 }

@@ -1,0 +1,19 @@
+/** Finds the terms of the glossary that a talk has introduced by some position. */
+import type { Step } from '../format/lesson.ts';
+import { termsOfStep } from '../steps/introductions.ts';
+import type { Position, Stop, Talk } from './talk.ts';
+
+/** Returns the steps of a stop. A slide counts as one, with its speaker notes. */
+export function stepsOfStop(stop: Stop): readonly Step[] {
+  if (stop.kind === 'scene') return stop.scene.steps;
+  const { title, blocks, notes } = stop;
+  return [
+    { title, text: [], blocks: [...blocks, ...notes], ...(stop.kind === 'question' && { predict: stop.predict }) },
+  ];
+}
+
+/** A talk relies on no lesson, and a scene that is presented alone relies on no other. */
+export function termsInTalk({ stops }: Talk, { stop, step }: Pick<Position, 'stop' | 'step'>): string[] {
+  const soFar = [...stops.slice(0, stop).flatMap(stepsOfStop), ...stepsOfStop(stops[stop]!).slice(0, step + 1)];
+  return soFar.flatMap(termsOfStep);
+}
