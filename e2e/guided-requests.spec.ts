@@ -70,13 +70,13 @@ test('a button that follows at once meets the goal, also after a restart @long',
   for (let round = 0; round < 2; round++) {
     await swarm.stage.getByRole('button', { name: 'Send a request', exact: true }).click();
     await expect(captionOf(page)).toContainText('The request enters at node1');
-    await expect(lesson.next).toBeEnabled();
+    await expect(lesson.goals).toContainText(': done');
     await lesson.button('Restart the step').click();
     await expect(lesson.goals).toContainText('not done yet');
     await expect(lesson.button('Show me')).toBeEnabled();
   }
   await lesson.button('Show me').click();
-  await expect(wayBack(page)).toBeVisible();
+  await wayBack(page).click();
   await expect(lesson.next).toBeEnabled();
 });
 

@@ -42,12 +42,13 @@ test('a lesson sets the scene, asks, checks goals and gives hints @journey', asy
     await lesson.button('On the workers').click();
     await expect(lesson.button(SCALE)).toBeInViewport();
     await expect(lesson.goals).toBeInViewport({ ratio: 1 });
-    await expect(page.getByRole('region', { name: 'Still missing' })).toContainText('Goal: 5 running');
+    await expect(lesson.goals).toHaveText('Try it, and watch what happens: not done yet');
+    await expect(page.getByRole('region', { name: 'Still missing' })).toBeHidden();
     await expect(lesson.next).toBeDisabled();
     await lesson.button(SCALE).click();
     await lesson.advanceUntilDone();
     await expect(lesson.region.getByText('Managers run tasks too')).toBeInViewport();
-    await expect(page.getByRole('region', { name: 'Still missing' })).toBeHidden();
+    await expect(lesson.goals).toContainText('One of them runs on node4');
   });
 
   await test.step('a finished step stays finished', async () => {
@@ -105,6 +106,60 @@ test('on a phone, the picture stays in sight above the text @long', async ({ swa
   await expect(lesson.region).toBeHidden();
   await swarm.page.getByRole('button', { name: 'Read', exact: true }).click();
   await expect(lesson.step).toHaveText('Read');
+});
+
+test('a story waits at its decisions, is judged at its end, and can be watched again @long', async ({ swarm }) => {
+  test.slow();
+  const lesson = new LessonColumn(swarm);
+  const [onward, verdict] = [lesson.button('Continue'), lesson.region.getByText('Correct.')];
+  const waitsAt = async (caption: string | RegExp): Promise<void> => {
+    await expect(swarm.caption).toContainText(caption, { timeout: 40_000 });
+    await expect(onward).toBeEnabled();
+    await expect(verdict).toBeHidden();
+    await expect(lesson.goals).not.toContainText('leader');
+  };
+  await lesson.open('leader-dies&step=3');
+  await lesson.answer([1]);
+  await lesson.button('Power off node1').click();
+  await waitsAt('started an election');
+  await onward.click();
+  await waitsAt('is the new leader');
+  await swarm.page.keyboard.press('PageDown');
+  await waitsAt('node1 is marked Down');
+
+  await test.step('the goals are met by now, but a reload brings no early verdict', async () => {
+    await swarm.page.reload();
+    await expect(onward).toBeVisible({ timeout: 30_000 });
+    await expect(verdict).toBeHidden();
+    await lesson.advanceUntilDone();
+    await expect(verdict).toBeVisible();
+  });
+
+  await test.step('Next ends the replay, so the next step begins after the story', async () => {
+    const { now } = await swarm.snapshot();
+    await lesson.button('Watch again').click();
+    await expect(swarm.caption).toContainText('It was the leader');
+    await lesson.next.click();
+    await expect(lesson.step).toHaveText('What just happened');
+    expect((await swarm.snapshot()).now).toBeGreaterThanOrEqual(now);
+  });
+});
+
+test('a question is judged in the next step, when the request has been followed @long', async ({ swarm }) => {
+  test.slow();
+  const lesson = new LessonColumn(swarm);
+  const verdict = lesson.region.getByText('Not quite.');
+  await lesson.open('ten-minutes&step=7');
+  await lesson.answer([0]);
+  await expect(lesson.next).toBeEnabled();
+  await expect(verdict).toBeHidden();
+  await lesson.next.click();
+  await swarm.stage.getByRole('button', { name: 'Send a request', exact: true }).click();
+  await expect(swarm.caption).toContainText('The request enters at node1');
+  await expect(lesson.next).toBeDisabled();
+  await expect(verdict).toBeHidden();
+  await expect(verdict).toBeVisible({ timeout: 40_000 });
+  await expect(lesson.next).toBeEnabled();
 });
 
 test('the URL of a merged lesson opens its successor, with clients in a swarm that publishes a port @long', async ({

@@ -57,7 +57,8 @@ export class LessonColumn {
     await expect.poll(check, { intervals: [0], timeout: 60_000 }).toBe(true);
   }
 
+  /** While a story waits, the button is named Continue. */
   advanceUntilDone(): Promise<void> {
-    return this.advanceUntil(() => this.next.isEnabled());
+    return this.advanceUntil(() => this.next.and(this.region.locator(':enabled')).isVisible());
   }
 }

@@ -248,6 +248,18 @@ export type StoryPhase =
   /** `error` is empty if the rollback was asked for. */
   | { is: 'rolling-back'; service: string; error: string; end?: QuietEnd; done: number; awaitsUnplaced?: true };
 
+/** The phases that begin with one of Swarm's decisions. The others wait for a timer, or carry out what was decided. */
+const DECISIONS: readonly (StoryPhase | StoryRecap)['is'][] = [
+  'election',
+  'majority',
+  'down',
+  'rescheduling',
+  'task-failed',
+  'restart-delay',
+  'stored',
+  'scheduled',
+];
+
 export interface Election {
   leader: string;
   term: number;
@@ -471,6 +483,8 @@ export function currentOf(story: StoryView): StoryView {
   const current = story.parts?.find(({ isCurrent }) => isCurrent);
   return (current && viewOfPart(story, current)) ?? story;
 }
+
+export const isAtDecision = (story: StoryView): boolean => DECISIONS.includes(currentOf(story).phase.is);
 
 /** Returns the nodes, services and tasks that these actions concern. The lost quorum adds none, because it follows from other actions. */
 export const subjectsOf = (actions: readonly StoryAction[]): string[] => [

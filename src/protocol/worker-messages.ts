@@ -334,6 +334,8 @@ export type PageMessage =
       shownMessages?: ShownMessages;
       /** Pauses time whenever a story has a new caption. */
       stepByStep?: boolean;
+      /** Like `stepByStep`, but only at the captions that tell a decision. */
+      stepByDecision?: boolean;
       /** Plays on if it was step-by-step mode that paused time. */
       endsStepPause?: boolean;
       /** Nobody sees the page. Time stands still meanwhile, and afterwards plays only if it is meant to. */

@@ -83,8 +83,8 @@ export interface Step {
   host?: string;
   /** The address that the Browser opens. */
   url?: string;
-  /** `paused` lasts until the learner acts. `steps` pauses after each step of a story. The default is `running`. */
-  time?: 'running' | 'paused' | 'steps';
+  /** `paused` lasts until the learner acts. `steps` pauses at each caption of a story, and `decisions` only at its decisions. The default is `running`. */
+  time?: 'running' | 'paused' | 'steps' | 'decisions';
   /** The names of the nodes, services, tasks and networks that stand out in the picture. */
   spotlight?: readonly string[];
   /** The drawings that are opened, or stand out. */
@@ -116,10 +116,12 @@ export interface Prediction {
   answers: readonly string[];
   /** The index of the correct answer. With a list, the learner chooses all that apply. */
   right: number | readonly number[];
-  /** The explanation, shown when the step is done. */
+  /** The explanation, shown when the learner has seen what happens. */
   because: string;
   /** An explanation for each answer, shown in place of `because`. */
   feedback?: readonly string[];
+  /** The action that shows the answer is in the next step, so the verdict comes there. */
+  verdict?: 'next';
 }
 
 /** The indexes of the correct answers, in ascending order. */

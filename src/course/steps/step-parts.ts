@@ -87,6 +87,7 @@ function settingParts({ panels = [], url, time, draw = {}, follow = false }: Ste
     ...when(panels.includes('terminal'), 'tasks', 'managers'),
     ...when(panels.includes('browser') || url !== undefined || follow, 'tasks', 'network'),
     ...when(time === 'steps', 'story'),
+    ...when(time === 'decisions', 'caption'),
   ];
 }
 

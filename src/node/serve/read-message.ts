@@ -29,6 +29,7 @@ const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
     pace: v.optional(v.record(text, flag)),
     shownMessages: v.optional(v.picklist(['sessions', 'raft', 'decisions', 'none'])),
     stepByStep: toggle,
+    stepByDecision: toggle,
     endsStepPause: toggle,
     pauseAt: v.nullish(finite),
   },

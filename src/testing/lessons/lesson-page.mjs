@@ -8,7 +8,7 @@ import { answerWith } from '../../ui/player/play/lesson-record.ts';
 import { useObstacle } from '../../ui/player/play/obstacle-store.ts';
 import { outsideStory } from '../../ui/player/play/step-request.ts';
 import { releaseTime } from '../../ui/player/play/step-scene.ts';
-import { awaitsAnswer, canContinue, stepOf, useLesson, visitOf } from '../../ui/player/store/lesson-store.ts';
+import { awaitsAnswer, canContinue, isJudged, stepOf, useLesson, visitOf } from '../../ui/player/store/lesson-store.ts';
 import { useCluster } from '../../ui/state/cluster-store.ts';
 import { markViewMounted } from '../../ui/state/first-paint.ts';
 import { allowFewerSnapshots } from '../../ui/state/snapshot-pace.ts';
@@ -22,7 +22,7 @@ allowFewerSnapshots();
 
 export function shown() {
   const state = useLesson.getState();
-  const { snapshot, crash } = useCluster.getState();
+  const { snapshot, crash, time } = useCluster.getState();
   if (crash) throw new Error(crash.message);
   const { obstacle, differs } = useObstacle.getState();
   const { hint, seen = [] } = state.watched;
@@ -32,6 +32,8 @@ export function shown() {
     step: stepOf(state),
     isBusy: state.busy !== null,
     canContinue: canContinue(state),
+    isJudged: isJudged(state),
+    isPlaying: time.playing,
     done: state.progress.done,
     now: snapshot?.now,
     story: snapshot?.story,
@@ -60,5 +62,6 @@ export function press(move) {
 
 export function continueStory() {
   const { time, snapshot } = useCluster.getState();
-  if (useStories.getState().stepByStep && !time.playing && !snapshot.raftHold) setPlaying(true);
+  const { stepByStep, stepByDecision } = useStories.getState();
+  if ((stepByStep || stepByDecision) && !time.playing && !snapshot.raftHold) setPlaying(true);
 }

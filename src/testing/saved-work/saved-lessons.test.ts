@@ -86,6 +86,13 @@ test('a step still follows its request', () => {
   expect(sample('saved-v2/follow.lesson.md').steps[0].follow).toBe(true);
 });
 
+test('a step still waits at decisions, and judges the prediction of the step before', () => {
+  expect(sample('saved-v2/decisions.lesson.md').steps).toMatchObject([
+    { predict: { verdict: 'next' } },
+    { time: 'decisions' },
+  ]);
+});
+
 test('a lesson keeps its rows, tabs and hidden parts', () => {
   expect(sample('saved-v2/focus.lesson.md')).toMatchObject({
     hide: ['cluster'],

@@ -94,14 +94,24 @@ async function withTimePassing<Result>(pending: Promise<Result>): Promise<Result
   return result;
 }
 
-function reported(follow: () => Promise<boolean>): Promise<boolean> {
+let opening = 0;
+
+/** Returns true from the call to follow a request until its story has begun. */
+export const isOpeningStory = (): boolean => opening > 0;
+
+async function reported(follow: () => Promise<boolean>): Promise<boolean> {
   const { sessionNumber } = useCluster.getState();
-  return follow().catch((error: unknown) => {
+  opening++;
+  try {
+    return await follow();
+  } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     if (useCluster.getState().sessionNumber === sessionNumber)
       printNote(shownTerminal(), t`The request cannot be followed. ${reason}`);
     return false;
-  });
+  } finally {
+    opening--;
+  }
 }
 
 /** Pauses at this time of the story. */

@@ -15,6 +15,12 @@ export function setStepByStep(stepByStep: boolean): void {
   send({ type: 'time', stepByStep });
 }
 
+/** Pauses only at a story's decisions. Switching that off at one of its pauses plays on, because its button disappears. */
+export function setStepByDecision(stepByDecision: boolean): void {
+  useStories.setState({ stepByDecision });
+  send({ type: 'time', stepByDecision, endsStepPause: !stepByDecision && !useStories.getState().stepByStep });
+}
+
 /** Switches the mode for the user. Switching it off at one of its own pauses plays on, because Next disappears. */
 export function toggleStepByStep(): void {
   const wasOn = useStories.getState().stepByStep;

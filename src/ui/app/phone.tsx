@@ -47,7 +47,7 @@ export function Phone() {
   const guide = useGuideRoom(isUp);
   // While a lesson's text is open, it has the room of the caption and of a terminal that the step does not need.
   const needsTerminal = useDock((state) => !state.isFolded) || !isReading;
-  const needsCaption = useStories((state) => state.stepByStep) || !(hasLesson && isUp);
+  const needsCaption = useStories((state) => state.stepByStep || state.stepByDecision) || !(hasLesson && isUp);
   const [room, { height: resting }] = useElementSize<HTMLDivElement>('border');
   const [panels, { height }] = useElementSize<HTMLDivElement>('border');
   const covered = Math.max(0, height - resting);

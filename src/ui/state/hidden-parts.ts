@@ -3,7 +3,13 @@ import { create } from 'zustand';
 import type { PagePart } from '../../course/format/page-parts.ts';
 import '../look/hidden-parts.css';
 
-export const useHiddenParts = create<{ hidden: readonly PagePart[] }>()(() => ({ hidden: [] }));
+interface HiddenParts {
+  hidden: readonly PagePart[];
+  /** No step of the lesson has anything for the sidebar. */
+  isSidebarSpare: boolean;
+}
+
+export const useHiddenParts = create<HiddenParts>()(() => ({ hidden: [], isSidebarSpare: false }));
 
 useHiddenParts.subscribe(({ hidden }) => {
   document.documentElement.dataset.hidden = hidden.join(' ');

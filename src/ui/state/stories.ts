@@ -6,11 +6,13 @@ import { historyKey, useCluster } from './cluster-store.ts';
 
 interface StoryState {
   stepByStep: boolean;
+  /** A lesson's step pauses at decisions, and its own button continues. */
+  stepByDecision: boolean;
   /** Event ids repeat between clusters and between branches, so a dismissal holds for one of each. */
   dismissed: { history: string; upTo: EventId } | null;
 }
 
-export const useStories = create<StoryState>()(() => ({ stepByStep: false, dismissed: null }));
+export const useStories = create<StoryState>()(() => ({ stepByStep: false, stepByDecision: false, dismissed: null }));
 
 /** Hides the recap of every story that began at or before this event. */
 export function dismissRecaps(upTo: EventId): void {

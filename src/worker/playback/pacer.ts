@@ -44,6 +44,8 @@ export class Pacer {
   shownMessages: ShownMessages = 'sessions';
   /** Time pauses whenever a story has a new caption. */
   stepByStep = false;
+  /** Time pauses only at the captions that tell a decision. */
+  stepByDecision = false;
   /** Step-by-step mode has paused time, and nothing else has played or paused it since. */
   #isAtStepPause = false;
   #speed = 1;
@@ -161,9 +163,13 @@ export class Pacer {
     return this.autoSlow && this.pace[change];
   }
 
+  get #isStepping(): boolean {
+    return this.stepByStep || this.stepByDecision;
+  }
+
   /** Highlights and the events of stories must be noticed the moment they happen. */
   get watchesStories(): boolean {
-    return this.stepByStep || (this.autoSlow && (this.#speed <= DECISION_SPEED || this.mood !== 'calm'));
+    return this.#isStepping || (this.autoSlow && (this.#speed <= DECISION_SPEED || this.mood !== 'calm'));
   }
 
   /** Something notable has happened, so a wait outside a story is not skipped for a moment. */
@@ -273,7 +279,7 @@ export class Pacer {
   /** Returns how much virtual time may pass for `wallMs` before the rate has to be decided again. */
   slice(wallMs: number, now: Micros, nextEventAt: Micros | null): Micros {
     const wanted = Math.min(wallMs * 1000 * this.rate, this.#story.remaining(now));
-    if (!this.autoSlow && !this.stepByStep) return wanted;
+    if (!this.autoSlow && !this.#isStepping) return wanted;
     const limit = this.#limit;
     if (!limit || limit.mood === 'leaderless') return Math.min(wanted, CALM_SLICE);
     const next = limit.highlight?.until ?? nextEventAt;

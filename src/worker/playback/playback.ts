@@ -11,6 +11,7 @@ import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import { TRAFFIC_HORIZON, trafficScale } from '../../protocol/highlight.ts';
 import { storyRate, TYPED_REQUEST_TIME, type TypedRequest } from '../../protocol/request-story.ts';
 import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
+import { isAtDecision } from '../../protocol/story.ts';
 import type { UndoState } from '../../protocol/undo.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { RetoldRequest } from '../../sandbox/history/retell-request.ts';
@@ -544,10 +545,11 @@ export class Playback {
     const { rate } = pacer;
     pacer.notice(limitsIn(snapshot, pacer), this.#host);
     if (pacer.rate !== rate) this.#host.timeChanged();
-    const { pacing } = this.#diagnose(snapshot);
+    const { pacing, story } = this.#diagnose(snapshot);
     this.#isPacing = this.#hasStory;
     if (isLed || !pacer.followStory(pacing)) return;
-    if (mayPause && pacer.stepByStep) pacer.pauseAtStep();
+    const isStop = pacer.stepByStep || (pacer.stepByDecision && story && isAtDecision(story));
+    if (mayPause && isStop) pacer.pauseAtStep();
     this.#host.timeChanged();
   }
 

@@ -404,6 +404,21 @@ describe('time', () => {
     expect(pausedAt).toEqual(leaderPhases);
   });
 
+  test('stepping by decision pauses only at the decisions', async () => {
+    const viewer = await Viewer.of();
+    viewer.setTime({ stepByDecision: true });
+    await viewer.kill('node1');
+    const pausedAt: string[] = [];
+    for (;;) {
+      await viewer.until(() => !viewer.time.playing || viewer.story?.phase.is === 'recap');
+      if (viewer.time.playing) break;
+      pausedAt.push(viewer.story!.phase.is);
+      viewer.setTime({ playing: true });
+      await viewer.frame();
+    }
+    expect(pausedAt).toEqual(['election', 'majority', 'down', 'rescheduling']);
+  });
+
   test('step-by-step mode pauses at the steps of both actions of a joint story', async () => {
     const viewer = await Viewer.of(undefined, { paused: true });
     await viewer.kill('node4');

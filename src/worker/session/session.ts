@@ -268,7 +268,7 @@ export class Session {
       this.#leader.#wake();
       return;
     }
-    const { playing, hidden, speed, autoSlow, pace, shownMessages, stepByStep, pauseAt } = request;
+    const { playing, hidden, speed, autoSlow, pace, shownMessages, stepByStep, stepByDecision, pauseAt } = request;
     // A user who changes the playback settings is watching, so waits are not skipped for a moment.
     this.#pacer.noteEvent(this.#platform.wallNow());
     if (playing !== undefined) this.#pacer.playing = playing;
@@ -278,6 +278,7 @@ export class Session {
     if (pace !== undefined) this.#pacer.pace = { ...this.#pacer.pace, ...pace };
     if (shownMessages !== undefined) this.#pacer.shownMessages = shownMessages;
     if (stepByStep !== undefined) this.#pacer.stepByStep = stepByStep;
+    if (stepByDecision !== undefined) this.#pacer.stepByDecision = stepByDecision;
     if (request.endsStepPause) this.#pacer.endStepPause();
     if (pauseAt !== undefined && this.#playback) this.#playback.pauseAt = pauseAt;
     this.#timeChanged();

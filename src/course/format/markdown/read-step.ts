@@ -25,12 +25,12 @@ const readers: Readonly<Record<string, Reader>> = {
     };
   },
   predict({ token, line }) {
-    const { question, answers } = readYaml(predictionSchema, token.text, line + 1);
+    const { question, answers, ...settings } = readYaml(predictionSchema, token.text, line + 1);
     const rights = answers.flatMap((answer, index) => (answer.right ? [index] : []));
     const right = rights.length === 1 ? rights[0]! : rights;
     const because = rights.map((index) => answers[index]!.feedback).join(' ');
     const feedback = answers.map((answer) => answer.feedback ?? because);
-    return { predict: { question, answers: answers.map(({ say }) => say), right, because, feedback } };
+    return { predict: { question, answers: answers.map(({ say }) => say), right, because, feedback, ...settings } };
   },
   run: (block, hosts) => ({ run: readMoves(block, hosts) }),
   solution: (block, hosts) => ({ solution: readMoves(block, hosts) }),
@@ -59,6 +59,8 @@ export function readStep(heading: Located<Tokens.Heading>, tokens: readonly Loca
   }
   if (step.kind === 'challenge' && !step.goals?.length)
     throw new LessonMistake(heading.line, t`A challenge needs a “goals” block.`);
+  if (step.time === 'decisions' && !step.goals?.length)
+    throw new LessonMistake(heading.line, t`A step with “time: decisions” needs a “goals” block.`);
   if (step.puzzle) checkPuzzle(step, heading.line);
   return step;
 }

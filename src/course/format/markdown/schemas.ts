@@ -139,7 +139,7 @@ export const stepSettingsSchema = v.strictObject({
   rows: v.optional(between(4, 14)),
   host: v.optional(name),
   url: v.optional(name),
-  time: v.optional(v.picklist(['running', 'paused', 'steps'])),
+  time: v.optional(v.picklist(['running', 'paused', 'steps', 'decisions'])),
   spotlight: v.optional(list(name, MAX_LIST)),
   draw: v.optional(drawings),
   follow: v.optional(v.boolean()),
@@ -172,6 +172,7 @@ export const hintsSchema = list(v.strictObject({ say: paragraph, when: v.optiona
 
 export const predictionSchema = v.strictObject({
   question: paragraph,
+  verdict: v.optional(v.picklist(['next'])),
   answers: v.pipe(
     list(
       v.strictObject({ say: textOrNumber, feedback: v.optional(paragraph), right: v.optional(v.boolean(), false) }),

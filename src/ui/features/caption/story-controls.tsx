@@ -3,37 +3,18 @@
 import { t } from '@lingui/core/macro';
 import { Footprints, RotateCcw, StepForward } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
-import { firstTriggerOf, type StoryView } from '../../../protocol/story.ts';
+import type { StoryView } from '../../../protocol/story.ts';
 import { click, onClicker } from '../../actions/clicker.ts';
+import { replayStory } from '../../actions/replay-story.ts';
 import { playNextCaption, setStepByStep, showPreviousCaption, stepStoryBack } from '../../actions/step-by-step.ts';
-import { lookAt, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { hasLesson } from '../../state/activity/activity.ts';
-import { historyKey, isPast, useCluster, wantedTime } from '../../state/cluster-store.ts';
+import { useCluster, wantedTime } from '../../state/cluster-store.ts';
 import { useGuide } from '../../state/guide.ts';
-
-/** Plays the story again from just before its first action, then returns to the newest moment. Looking back changes nothing. */
-async function replay(told: StoryView): Promise<void> {
-  const triggers = (told.parts ?? [told]).map(({ trigger }) => trigger);
-  const history = historyKey(useCluster.getState());
-  await lookAt({ before: firstTriggerOf(told) });
-  setPlaying(true);
-  let hasBegun = false;
-  const stop = useCluster.subscribe((state) => {
-    const story = state.snapshot?.story;
-    const isOwn = story && [story, ...(story.parts ?? [])].some(({ trigger }) => triggers.includes(trigger));
-    const isOver = hasBegun && story?.trigger === told.trigger && story.phase.is === 'recap';
-    const isLeft = historyKey(state) !== history || (hasBegun && !(isOwn && isPast(state)));
-    if (isOwn && story.phase.is !== 'recap') hasBegun = true;
-    if (isOver || isLeft) stop();
-    // A user who has paused and moved the playhead to the recap wants to stay there.
-    if (isOver && !isLeft && state.time.playing) void lookAt('now');
-  });
-}
 
 export function ReplayButton({ story }: { story: StoryView }): JSX.Element {
   return (
-    <Button size="large" data-control="story" icon={RotateCcw} onClick={() => void replay(story)}>
+    <Button size="large" data-control="story" icon={RotateCcw} onClick={() => void replayStory(story)}>
       {t`Replay`}
     </Button>
   );

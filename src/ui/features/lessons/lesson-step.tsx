@@ -6,11 +6,12 @@ import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Block } from '../../../course/format/blocks.ts';
 import { blocksOf, type Goal, type Step } from '../../../course/format/lesson.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
+import { carriedQuestion } from '../../../course/steps/verdict.ts';
 import { Button } from '../../components/button.tsx';
 import { accentNote } from '../../components/surfaces.ts';
 import { isDiagnosing } from '../../player/play/incident-state.ts';
 import { placeOf } from '../../player/play/step-places.ts';
-import { awaitsAnswer, useLesson, visitOf, workOf } from '../../player/store/lesson-store.ts';
+import { awaitsAnswer, isJudged, isWatched, useLesson, visitOf, workOf } from '../../player/store/lesson-store.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { PHONE, SCROLLING } from '../../state/breakpoints.ts';
 import { showTab, useDock } from '../../state/dock.ts';
@@ -94,7 +95,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
 
 /** The goals below the text. They come into view once they are met. Room is kept for notes, so the picture stays put. */
 function InlineGoals({ goals }: { goals: readonly Goal[] }): JSX.Element {
-  const isJustDone = useLesson((state) => visitOf(state).isDone && state.stepIndex === state.reached);
+  const isJustDone = useLesson((state) => isWatched(state) && state.stepIndex === state.reached);
   const Box = isJustDone ? Revealed : 'div';
   return (
     <Box className="relative min-h-[16dvh] border-t border-line pt-2">
@@ -111,10 +112,15 @@ function OpenBrowser(): JSX.Element | null {
   return <Button icon={Globe} onClick={open}>{t`Open the Browser`}</Button>;
 }
 
-/** The hints while the step is open, and the feedback on the prediction once it is done. */
+/** The hints while the step is open, and the feedback on a prediction once the learner has seen what happens. */
 function Messages({ step }: { step: Step }): JSX.Element {
   const { isDone, cluesShown } = useLesson(visitOf);
   const { answer } = useLesson(workOf);
+  const hasVerdict = useLesson(isJudged);
+  const carried = useLesson((state) =>
+    state.lesson && isWatched(state) ? carriedQuestion(state.lesson, state.stepIndex) : undefined,
+  );
+  const earlier = useLesson((state) => workOf(state, state.stepIndex - 1));
   const isAsking = useLesson(awaitsAnswer);
   const isReview = useLesson((state) => state.stepIndex < state.reached);
   const mistake = useLesson((state) => state.watched.hint);
@@ -129,7 +135,15 @@ function Messages({ step }: { step: Step }): JSX.Element {
           <b>{isScored && hint === mistake ? t`Free hint:` : t`Hint:`}</b> <InlineText text={hint} />
         </Message>
       ))}
-      {step.predict && isDone && !isAsking && (
+      {carried && (
+        <Message isNew={!isReview}>
+          <span className="block text-small font-semibold">
+            <InlineText text={carried.question} />
+          </span>{' '}
+          <AnswerFeedback predict={carried} answer={earlier.answer} />
+        </Message>
+      )}
+      {step.predict && hasVerdict && (
         <Message isNew={!isReview}>
           <AnswerFeedback predict={step.predict} answer={answer} />
         </Message>

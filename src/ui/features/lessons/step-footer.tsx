@@ -1,23 +1,42 @@
-/** Back, the help and Next. */
+/** Back, the help, Watch again and the primary button. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
+import type { StoryView } from '../../../protocol/story.ts';
 import { onClicker } from '../../actions/clicker.ts';
+import { replayStory } from '../../actions/replay-story.ts';
 import { Button } from '../../components/button.tsx';
 import { useChallenge } from '../../player/homework/graded-challenge.ts';
-import { enterStep, nextStep, showSolution } from '../../player/play/lesson-state.ts';
-import { awaitsAnswer, canContinue, useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { enterStep, showSolution } from '../../player/play/lesson-state.ts';
+import {
+  awaitsAnswer,
+  canContinue,
+  isGraded,
+  isWatched,
+  type LessonState,
+  stepOf,
+  useLesson,
+  visitOf,
+} from '../../player/store/lesson-store.ts';
 import { HelpButtons } from './help-buttons.tsx';
 import { ObstacleNotice } from './obstacle-notice.tsx';
+import { PrimaryButton } from './primary-button.tsx';
 import { GoalControls } from './step-goals.tsx';
 import { useNextFocus } from './use-next-focus.ts';
+
+/** Graded work has no replay, because an action in the past can cost its points. */
+function storyToReplay(state: LessonState): StoryView | undefined {
+  const isCurrent = state.stepIndex === state.reached && !isGraded(state);
+  return isCurrent && stepOf(state)?.time === 'decisions' && isWatched(state) ? visitOf(state).story : undefined;
+}
 
 export function StepFooter({ step, className }: { step: Step; className: string }): JSX.Element {
   const { isDone } = useLesson(visitOf);
   const isBusy = useLesson((state) => state.busy !== null);
   const isChecking = useChallenge((state) => state.notice?.is === 'checking');
   const stepIndex = useLesson((state) => state.stepIndex);
-  const isLast = useLesson((state) => state.stepIndex + 1 === state.lesson?.steps.length);
+  const isOver = useLesson(isWatched);
+  const story = useLesson(storyToReplay);
   const isAsking = useLesson(awaitsAnswer);
   const isReady = useLesson(canContinue);
   const offersHelp = step.goals !== undefined && !isDone && !isAsking;
@@ -49,24 +68,15 @@ export function StepFooter({ step, className }: { step: Step; className: string 
         {t`Back`}
       </Button>
       {offersHelp && <HelpButtons isBusy={isBusy || isChecking} solution={solution} />}
+      {story && <Button disabled={isBusy} onClick={() => void replayStory(story)}>{t`Watch again`}</Button>}
       {step.goals && !isAsking && (
         <div className="flex desktop:hidden">
           <GoalControls isCompact />
         </div>
       )}
-      <Button
-        ref={next}
-        variant="primary"
-        size="large"
-        shortcut="PageDown"
-        disabled={!isReady}
-        onClick={nextStep}
-        className="ml-auto max-w-20 grow scrolling:h-8"
-      >
-        {isLast ? t`Finish` : t`Next`}
-      </Button>
+      <PrimaryButton ref={next} />
       <p role="status" className="sr-only">
-        {isDone && step.goals ? t`Step completed.` : ''}
+        {isOver && step.goals ? t`Step completed.` : ''}
       </p>
     </div>
   );

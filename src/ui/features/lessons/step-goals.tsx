@@ -4,17 +4,29 @@ import { plural, t } from '@lingui/core/macro';
 import { Circle, CircleCheck, CircleDashed, CircleX, FastForward, RotateCcw } from 'lucide-react';
 import { type JSX, useId } from 'react';
 import { isInvariant } from '../../../course/format/check.ts';
-import type { Goal } from '../../../course/format/lesson.ts';
+import { buttonsOf, type Goal } from '../../../course/format/lesson.ts';
+import { goalsTellOutcome } from '../../../course/steps/verdict.ts';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { skipTime } from '../../player/play/lesson-moves.ts';
 import { beginStepAgain } from '../../player/play/lesson-state.ts';
-import { stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { isWatched, type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { Proof } from './step-proof.tsx';
 
+/** Returns true while the goals would give a prediction away. A learner who has made a mistake needs them all the same. */
+function withholdsGoals(state: LessonState): boolean {
+  const step = stepOf(state);
+  if (!step || !goalsTellOutcome(step) || isWatched(state)) return false;
+  const { hint, broken, seen = [] } = state.watched;
+  // Between two buttons, a goal has a note although nothing is wrong.
+  const hasMissed = buttonsOf(step).length === 1 && seen.some(Boolean);
+  return visitOf(state).isDone || !(hint || broken.includes(true) || hasMissed);
+}
+
 export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
+  const isWithheld = useLesson(withholdsGoals);
   const isChallenge = useLesson((state) => stepOf(state)?.kind === 'challenge');
   const isPuzzle = useLesson((state) => stepOf(state)?.puzzle === true);
   const watched = useLesson((state) => state.watched);
@@ -28,7 +40,16 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
         <GoalControls />
       </div>
       <ul aria-labelledby={title} className="space-y-1 text-lens">
-        {[...goals.entries()].map(([index, { say, check, feedback }]) => {
+        {isWithheld && (
+          <li className="flex gap-2">
+            <Circle size={18} aria-hidden="true" className="mt-px flex-none text-t3" />
+            <span>
+              {t`Try it, and watch what happens`}
+              <span className="sr-only">: {t`not done yet`}</span>
+            </span>
+          </li>
+        )}
+        {[...(isWithheld ? [] : goals).entries()].map(([index, { say, check, feedback }]) => {
           const isFailed = !isDone && watched.broken[index] === true;
           const isPending = !isDone && !isFailed && isInvariant(check);
           const isMet = isDone || (!isPending && watched.goals[index] === true);
@@ -78,7 +99,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
 
 /** On a phone these are in the footer, and have no text. */
 export function GoalControls({ isCompact = false }: { isCompact?: boolean }): JSX.Element | null {
-  const isDone = useLesson((state) => visitOf(state).isDone);
+  const isOver = useLesson(isWatched);
   const isCurrent = useLesson((state) => state.stepIndex === state.reached && state.busy !== 'beginning');
   // Skipping would not move the Raft timers, which have their own buttons.
   const isHeld = useCluster((state) => Boolean(state.snapshot?.raftHold));
@@ -86,7 +107,7 @@ export function GoalControls({ isCompact = false }: { isCompact?: boolean }): JS
   const skip = t`Skip 10 s`;
   return (
     <>
-      {!isDone && !isHeld && (
+      {!isOver && !isHeld && (
         <Button
           variant="quiet"
           size="small"

@@ -1,26 +1,26 @@
-/** The question of the step that is shown. It is judged when the step is done. */
+/** The question of the step that is shown. It is judged when the learner has seen what happens. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Prediction } from '../../../course/format/lesson.ts';
 import { answerWith, askedQuestion } from '../../player/play/lesson-record.ts';
 import { shownOrder } from '../../player/store/lesson-lookup.ts';
-import { awaitsAnswer, stepOf, useLesson, visitOf, workOf } from '../../player/store/lesson-store.ts';
+import { awaitsAnswer, isJudged, stepOf, useLesson, workOf } from '../../player/store/lesson-store.ts';
 import { QuestionCard } from './question-card.tsx';
 
 export function Question({ predict }: { predict: Prediction }): JSX.Element {
-  const { isDone } = useLesson(visitOf);
+  const hasVerdict = useLesson(isJudged);
   const { answer } = useLesson(workOf);
   const isOpen = useLesson(awaitsAnswer);
   const hasGoals = useLesson((state) => stepOf(state)?.goals !== undefined);
   const order = useLesson(useShallow((state) => shownOrder(state.lesson, predict, askedQuestion(state))));
   return (
     <QuestionCard
-      label={hasGoals ? t`Predict` : t`Question`}
+      label={hasGoals || predict.verdict ? t`Predict` : t`Question`}
       predict={predict}
       order={order}
       answer={answer}
-      phase={isOpen ? 'open' : isDone ? 'judged' : 'answered'}
+      phase={isOpen ? 'open' : hasVerdict ? 'judged' : 'answered'}
       onAnswer={answerWith}
     />
   );

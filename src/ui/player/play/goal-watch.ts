@@ -14,11 +14,12 @@ import { setGoalFlags } from '../../state/goal-flags.ts';
 import { useStepCount } from '../../state/request-count.ts';
 import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
 import { confirmGoals, forgetVerdict, openChallenge } from '../homework/graded-challenge.ts';
-import { awaitsAnswer, notStarted, stepOf, updateVisit, useLesson, visitOf, workOf } from '../store/lesson-store.ts';
+import { notStarted, stepOf, updateVisit, useLesson, visitOf, workOf } from '../store/lesson-store.ts';
 import { type Moment, momentOf, precedes, type StepHistory, stands } from '../store/step-history.ts';
 import { hasActionSettled } from './action-settled.ts';
 import { PromptFilter } from './prompt-filter.ts';
 import { hidesAnswers, hidesRemedies } from './remedy-rule.ts';
+import { noteStory } from './step-story.ts';
 import { startTrials } from './trial-runner.ts';
 
 interface Watching {
@@ -129,6 +130,7 @@ function observe(): void {
     saveHistory(watching, watched.done);
     noteMoves(watched);
   }
+  noteStory();
   const state = useLesson.getState();
   if (JSON.stringify(watched) !== JSON.stringify(state.watched)) useLesson.setState({ watched });
   const graded = step.goals && openChallenge(state);
@@ -173,7 +175,7 @@ function publishGoalFlags(): void {
   const step = stepOf(state);
   const goals = step?.kind === 'challenge' ? undefined : step?.goals;
   if (!state.lesson || !goals || !snapshot || snapshot.followed || !watching) return setGoalFlags([]);
-  if (visitOf(state).isDone || awaitsAnswer(state) || isIncident(state.lesson)) return setGoalFlags([]);
+  if (visitOf(state).isDone || step?.predict || isIncident(state.lesson)) return setGoalFlags([]);
   const open = goals.flatMap(({ check }, index) => (state.watched.goals[index] ? [] : [check]));
   setGoalFlags(goalFlags(open, snapshot));
 }

@@ -5,6 +5,7 @@ import { completingStep, type Lesson, type Step, solutionOf } from '../../../cou
 import { type Move, moveOf, withRoles } from '../../../course/format/move.ts';
 import { INCIDENTS, incident, isIncident, STEPS } from '../../../course/incidents/incident.ts';
 import { isPuzzle } from '../../../course/outline.ts';
+import { isWatchedToEnd } from '../../../course/steps/verdict.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { setPlaying } from '../../actions/time-control.ts';
@@ -69,6 +70,7 @@ import {
   showScene,
 } from './step-scene.ts';
 import { settingsOf } from './step-settings.ts';
+import { noteStory } from './step-story.ts';
 
 const get = useLesson.getState;
 const set = useLesson.setState;
@@ -396,8 +398,11 @@ function startVisit(index: number, saved?: Partial<Visit>): void {
   watchObstacles(lesson, index, snapshot);
   if (!isResumed) set({ stepIndex: index, reached: index });
   updateVisit(index, { start, history, solvedIn: undefined, hasRunSolution: false });
+  // A lesson may have been saved between meeting its goals and the end of its story.
+  updateVisit(index, { isUnfolding: isResumed && isWatchedToEnd(lesson, index), story: undefined });
   updateVisit(index, { isDone: step?.goals ? isResumed && wereGoalsMet() : !isDiagnosing(get()) });
   if (!get().review) watchGoals();
+  noteStory();
 }
 
 /** Runs the step's own actions, and then lets time pass as the step asks. */

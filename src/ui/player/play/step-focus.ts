@@ -4,6 +4,7 @@ import { movesOf } from '../../../course/format/lesson.ts';
 import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { namedParts } from '../../../course/steps/named-parts.ts';
+import { needsSidebar } from '../../../course/steps/sidebar-need.ts';
 import { hiddenParts, STORY_PARTS } from '../../../course/steps/step-parts.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { historyKey, useCluster } from '../../state/cluster-store.ts';
@@ -107,6 +108,8 @@ function noteUndoFloor(): void {
 export function startStepFocus(): void {
   useLesson.subscribe((state, before) => {
     if (state.lesson !== before.lesson || state.busy === 'beginning') hasExplored = false;
+    if (state.lesson !== before.lesson)
+      useHiddenParts.setState({ isSidebarSpare: state.lesson !== null && !needsSidebar(state.lesson) });
     const isNewVisit = visitOf(state, state.reached).start !== visitOf(before, before.reached).start;
     if (isNewVisit) detour = 'none';
     if (isNewVisit || state.lesson !== before.lesson || state.stepIndex !== before.stepIndex) hideParts();

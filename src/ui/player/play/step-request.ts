@@ -1,8 +1,9 @@
-/** Follows the request of a step with `follow`, and ends any followed request before the lesson acts. */
+/** Follows the request of a step with `follow`, and ends any followed request or replay before the lesson acts. */
 
 import { looksBack, requestToFollow } from '../../../course/steps/request-to-follow.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import { AFTERMATH_SECONDS, followRequest, leaveStory } from '../../actions/follow-request.ts';
+import { AFTERMATH_SECONDS, followRequest, isOpeningStory, leaveStory } from '../../actions/follow-request.ts';
+import { isReplaying, leaveReplay } from '../../actions/replay-story.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { duringActivity } from '../../state/activity/switching.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -25,16 +26,22 @@ let isLeaving = false;
 export async function outsideStory(action: () => unknown): Promise<void> {
   due = null;
   if (isLeaving) return;
-  if (!opening && !isFollowing(useCluster.getState())) return void (await action());
+  if (!opening && !isFollowing(useCluster.getState()) && !isReplaying()) return void (await action());
   await duringActivity(async (signal) => {
     isLeaving = true;
     try {
       await unlessAborted(signal, Promise.resolve(opening).then(leaveStory));
+      if (isReplaying()) await unlessAborted(signal, leaveReplay());
     } finally {
       isLeaving = false;
     }
     await action();
   });
+}
+
+/** Returns true between the end of a request and the start of its story. */
+export function isAboutToFollow(): boolean {
+  return opening !== null || isOpeningStory() || (due !== null && useCluster.getState().actions.runningSince === null);
 }
 
 /** Called when the cluster of the step that is open is shown. */

@@ -5,7 +5,9 @@ import type { Lesson, Step } from '../../../course/format/lesson.ts';
 import type { StepState } from '../../../course/goals/step-watch.ts';
 import type { StepWork, Work } from '../../../course/grading/score.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
+import { judgingStep } from '../../../course/steps/verdict.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { StoryView } from '../../../protocol/story.ts';
 import { onProgressFromOtherTab, type Progress, readProgress, writeProgress } from './progress.ts';
 import type { StepHistory } from './step-history.ts';
 
@@ -15,6 +17,10 @@ export interface Visit {
   start: Snapshot | null;
   /** All goals have been met at the same time. */
   isDone: boolean;
+  /** The story of the learner's action is under way, in a step that waits for its end. */
+  isUnfolding?: boolean;
+  /** That story, which Watch again replays. */
+  story?: StoryView | undefined;
   /** The moves that a puzzle took. */
   solvedIn?: number | undefined;
   history?: StepHistory | undefined;
@@ -120,9 +126,20 @@ export function awaitsAnswer(state: LessonState): boolean {
   return stepOf(state)?.predict !== undefined && !workOf(state).answer && state.stepIndex >= state.reached;
 }
 
+/** Returns true once the step's goals are met, and the learner has seen the end of its story. */
+export function isWatched(state: LessonState, index = state.stepIndex): boolean {
+  const { isDone, isUnfolding } = visitOf(state, index);
+  return index < state.reached || (isDone && !isUnfolding);
+}
+
+/** Returns true once the learner has answered the step's question, and has seen what happens. */
+export function isJudged(state: LessonState): boolean {
+  return state.lesson !== null && !awaitsAnswer(state) && isWatched(state, judgingStep(state.lesson, state.stepIndex));
+}
+
 export function canContinue(state: LessonState): boolean {
   if (state.stepIndex < state.reached) return true;
-  return visitOf(state).isDone && !awaitsAnswer(state) && state.busy === null;
+  return isWatched(state) && !awaitsAnswer(state) && state.busy === null;
 }
 
 export function saveProgress(change: Partial<Progress>): void {

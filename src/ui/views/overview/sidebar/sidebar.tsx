@@ -14,6 +14,10 @@ import { planSidebar, type SidebarPlan } from './sidebar-plan.ts';
 export const Sidebar = memo(function Sidebar(props: SidebarWidth & { height: number }): JSX.Element {
   const plan = usePlan(props.height);
   const canFault = useCanFault();
+  const isSpare = useHiddenParts(({ hidden, isSidebarSpare }) => isSidebarSpare && hidden.includes('add'));
+  const hasServices = useCluster(({ snapshot }) => Boolean(snapshot?.services.length));
+  // The picture keeps its width, so half the room puts it in the middle.
+  if (isSpare && !hasServices) return <div className="flex-none" style={{ width: props.width / 2 }} />;
   return (
     <div
       className="flex flex-none flex-col justify-between gap-2 pt-0.5 pb-1"

@@ -1,0 +1,37 @@
+/** A step's primary button. It continues the step's story while that waits, and otherwise leads on. */
+import { t } from '@lingui/core/macro';
+import type { JSX, Ref } from 'react';
+import { Button } from '../../components/button.tsx';
+import { nextStep } from '../../player/play/lesson-state.ts';
+import { playUnlessHeld } from '../../player/play/step-scene.ts';
+import { canContinue, type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { useCluster, wantedTime } from '../../state/cluster-store.ts';
+
+/** In a step that does not wait at decisions, only a pause after its goals are met can hold up the learner. */
+function continuesStory(state: LessonState, isPlaying: boolean): boolean {
+  const { isUnfolding, isDone } = visitOf(state);
+  if (!isUnfolding || state.busy !== null || state.stepIndex < state.reached) return false;
+  return stepOf(state)?.time === 'decisions' || (isDone && !isPlaying);
+}
+
+/** It stays enabled while the story plays, so that it keeps the keyboard focus. */
+export function PrimaryButton({ ref }: { ref: Ref<HTMLButtonElement> }): JSX.Element {
+  const isPlaying = useCluster((state) => wantedTime(state).playing);
+  const isInStory = useLesson((state) => continuesStory(state, isPlaying));
+  const isReady = useLesson(canContinue);
+  const isLast = useLesson((state) => state.stepIndex + 1 === state.lesson?.steps.length);
+  return (
+    <Button
+      ref={ref}
+      variant="primary"
+      size="large"
+      shortcut="PageDown"
+      disabled={!isReady && !isInStory}
+      aria-disabled={(isInStory && isPlaying) || undefined}
+      onClick={isInStory ? playUnlessHeld : nextStep}
+      className={`ml-auto grow scrolling:h-8 ${isInStory ? 'max-w-fit' : 'max-w-20'}`}
+    >
+      {isInStory ? t`Continue` : isLast ? t`Finish` : t`Next`}
+    </Button>
+  );
+}
