@@ -138,7 +138,7 @@ test('a story waits at its decisions, is judged at its end, and can be watched a
   await test.step('Next ends the replay, so the next step begins after the story', async () => {
     const { now } = await swarm.snapshot();
     await lesson.button('Watch again').click();
-    await expect(swarm.caption).toContainText('It was the leader');
+    await expect(swarm.caption).toContainText('node1 is powered off');
     await lesson.next.click();
     await expect(lesson.step).toHaveText('What just happened');
     expect((await swarm.snapshot()).now).toBeGreaterThanOrEqual(now);

@@ -47,6 +47,7 @@ export const DRAWING_LAYERS = {
   loop: ['managers', 'tasks'],
   replaced: ['tasks'],
   image: ['tasks'],
+  id: ['tasks'],
   registry: [],
   template: ['tasks'],
   mount: ['tasks'],

@@ -89,7 +89,7 @@ test('a step still follows its request', () => {
 test('a step still waits at decisions, and judges the prediction of the step before', () => {
   expect(sample('saved-v2/decisions.lesson.md').steps).toMatchObject([
     { predict: { verdict: 'next' } },
-    { time: 'decisions' },
+    { time: 'decisions', draw: { id: '' } },
   ]);
 });
 

@@ -42,6 +42,16 @@ test('a built image reaches the other nodes only through the registry', async ()
   expect(pushed.nodes.map(texts)).toEqual(['↓ pushed', '↑ pulled', '↑ pulled'].map((way) => [...pushed.registry, way]));
 });
 
+test('a task shows the id with which its container answers', async () => {
+  const reader = await CaptionReader.of(scenarioNamed('1+2')!);
+  await reader.play(`${CREATE} -p 80:80 traefik/whoami`);
+  await reader.player.pass(30);
+  const snapshot = reader.player.world.snapshot();
+  const [{ id }] = snapshot.machines.flatMap(({ containers }) => containers);
+  const { nodes } = overviewModel(snapshot, snapshot, new Map(), [], { id: '' });
+  expect(nodes.flatMap(({ tiles }) => tiles.flatMap(texts))).toEqual([id.slice(0, 12)]);
+});
+
 test('a task shows its own values, volume and secret, and covers nothing', async () => {
   const draw = await cluster();
   const model = await draw(

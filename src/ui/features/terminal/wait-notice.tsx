@@ -8,15 +8,18 @@ import { lookAt, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useStories } from '../../state/stories.ts';
 import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
 import { ReplicasNotice } from './replicas-notice.tsx';
 
 export function WaitNotice({ host }: { host: string }): JSX.Element {
   const wait = useCluster(({ terminalWaits }) => terminalWaits[host]);
+  // The lesson has paused time on purpose, and its own button continues.
+  const isExplained = useStories((state) => state.stepByDecision) && wait === 'paused';
   return (
     <div role="status" className="flex-none desktop:absolute desktop:right-4 desktop:bottom-0.5 desktop:z-[5]">
       <ReplicasNotice key={host} host={host} />
-      {wait && (
+      {wait && !isExplained && (
         <div className="flex min-h-7 items-center justify-between gap-3 rounded-control border border-line2 bg-card pr-px pl-3 text-small">
           <Reason wait={wait} />
         </div>

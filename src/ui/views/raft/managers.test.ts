@@ -34,3 +34,13 @@ test.each<[Fault, string[]]>([
   const { yes } = raftStatus(managersOf(snapshot), snapshot, snapshot.now).tally;
   expect(yes.toSorted()).toEqual(names);
 });
+
+test('a candidate counts its own vote before that is on its disk, as its ring does', () => {
+  const snapshot = createCluster(scenarioNamed('first-swarm')).snapshot();
+  const machines = snapshot.machines.map(({ raft, ...machine }) => ({
+    ...machine,
+    raft: raft && ({ ...raft, role: machine.name === 'node2' ? 'candidate' : 'follower', votesGranted: [] } as const),
+  }));
+  const managers = managersOf({ ...snapshot, machines });
+  expect(raftStatus(managers, snapshot, snapshot.now).text).toBe('node2: 1 vote, needs 2');
+});

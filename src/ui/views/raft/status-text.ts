@@ -51,7 +51,9 @@ function contactTally(leader: Member, managers: readonly Manager[], links: Snaps
 
 /** A member that the candidate cannot reach counts against it, as a refusal does. */
 function voteTally(candidate: Member, managers: readonly Manager[], links: Snapshot['links']): Tally {
-  const { votesGranted: yes, votesRejected, members } = candidate.raft;
+  const { votesGranted, votesRejected, members } = candidate.raft;
+  // Its own vote is listed only once it is on the disk.
+  const yes = [candidate.name, ...without(votesGranted, [candidate.name])];
   const open = without(reachedBy(candidate, managers, links), votesRejected);
   return { yes, no: without(without(members, yes), without(open, yes)), members };
 }

@@ -22,6 +22,7 @@ export function tileDetails(asked: AskedDrawings, host: MachineView, tile: Tile,
   const templates = task?.templates?.map(({ text, value }) => `${text} → ${value}`);
   return [
     ...linesIf(asked.image, 'image', [withShortDigest(shortImage(container.image))]),
+    ...linesIf(asked.id, undefined, [container.id.slice(0, 12)]),
     ...linesIf(asked.template, undefined, templates),
     ...linesIf(asked.mount, 'volume', mounted),
     ...linesIf(asked.grant, 'key', task?.secrets),

@@ -68,6 +68,7 @@ const DRAWING_LINES: Partial<Record<Drawing, [number, number]>> = {
   secret: [1, 0],
   certificate: [2, 1],
   image: [1, 1],
+  id: [1, 1],
   registry: [2, 1],
   template: [2, 2],
   mount: [2, 2],
