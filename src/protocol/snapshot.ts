@@ -144,6 +144,8 @@ export interface MachineView {
   raft: RaftView | null;
   /** The Raft log on the disk of a manager that is not running. */
   storedLog?: RaftLogView;
+  /** The services in a running manager's own store, which can lag behind the leader's. */
+  storedServices?: readonly StoredService[];
   /** The agent's session with a manager (host name), or null. */
   sessionWith: string | null;
   containers: ContainerView[];
@@ -158,6 +160,12 @@ export interface MachineView {
   builtImages?: readonly ImageView[];
   /** When the machine was powered off, for display. */
   downSince: Micros | null;
+}
+
+export interface StoredService {
+  name: string;
+  /** Null unless the service is replicated. */
+  replicas: number | null;
 }
 
 export interface ImageView {

@@ -52,6 +52,8 @@ export const DRAWING_LAYERS = {
   mount: ['tasks'],
   grant: ['tasks'],
   store: ['managers'],
+  desired: ['managers'],
+  cores: ['tasks'],
   trust: ['managers'],
   token: ['managers'],
   limit: ['tasks'],

@@ -1,7 +1,7 @@
 /** The rows of the machines. A row is rebuilt only if something has happened on its machine. */
 
 import { keep, keepList } from '../../lib/keep-rows.ts';
-import type { MachineView, TaskStateName } from '../../protocol/snapshot.ts';
+import type { MachineView, StoredService, TaskStateName } from '../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../protocol/swarm-ports.ts';
 import { wallTime } from '../hardware/clock.ts';
 import { SYNC_TIME } from '../hardware/disk.ts';
@@ -9,6 +9,7 @@ import { blockedPortsOf, dropsReplies } from '../host-firewall.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Machine } from '../machine.ts';
 import { type Config, type Secret, TaskState, taskStateName } from '../store/objects.ts';
+import type { Store } from '../store/store.ts';
 import { containerViews, volumeViews } from './container-rows.ts';
 import { builtImageViews } from './image-rows.ts';
 import type { RaftRows } from './raft-rows.ts';
@@ -23,6 +24,7 @@ export class MachineRows {
   private readonly kernel: Kernel;
   private readonly raft: RaftRows;
   private readonly rows = new Map<Machine, MachineRow>();
+  private readonly stored = new WeakMap<Store, { version: number; services: StoredService[] }>();
   private views: MachineView[] = [];
 
   constructor(kernel: Kernel, raft: RaftRows) {
@@ -82,12 +84,26 @@ export class MachineRows {
       isLeader: manager?.isLeading ?? false,
       raft: manager ? this.raft.viewOf(manager.raftNode) : null,
       ...(storedLog && { storedLog }),
+      ...(manager && { storedServices: this.storedServices(manager.store) }),
       sessionWith: swarm.agent?.sessionWith ?? null,
       containers,
       ...desiredStatesOn(machine),
       ...diskViews(machine),
       downSince: hardware.downSince,
     };
+  }
+
+  /** The store is read only after an entry has been applied. */
+  private storedServices(store: Store): StoredService[] {
+    const { version } = store.state;
+    const known = this.stored.get(store);
+    if (known?.version === version) return known.services;
+    const services = [...store.all('service')].map(({ spec: { annotations, mode } }) => ({
+      name: annotations.name,
+      replicas: mode.kind === 'replicated' ? mode.replicas : null,
+    }));
+    this.stored.set(store, { version, services });
+    return services;
   }
 
   /** Returns the faults in effect on a machine, if it has any. */

@@ -1,13 +1,14 @@
 /** How busy a task or a node is. These figures change all the time, so each mark reads its own, and no model has any. */
 import { plural, t } from '@lingui/core/macro';
-import { Cpu } from 'lucide-react';
 import type { JSX } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { isFull, LONG_QUEUE, loadOf, loadsOn, percentText, queueText, totalOf } from '../../state/task-loads.ts';
 import { BusyBar } from '../canvas/busy-bar.tsx';
 import { boxStyle } from '../canvas/geometry.ts';
+import { useHueStyle } from '../canvas/hue-style.ts';
 import { LabelledMark } from './labelled-mark.tsx';
 import { QUEUE } from './sizes.ts';
 import type { Tile } from './tile.ts';
@@ -16,6 +17,8 @@ import type { Tile } from './tile.ts';
 const FIGURE = { alone: 22, withWord: 78 } as const;
 /** More cores share one box. */
 const MOST_CORES = 8;
+/** A smaller share of a core has no room for its task's number. */
+const NUMBERED_SHARE = 0.3;
 
 /** Without a figure, the meter lies on the tile's lower edge. */
 export function BusyMeter({ tile, hasFigure }: { tile: Tile; hasFigure?: boolean }): JSX.Element {
@@ -61,14 +64,22 @@ export function TaskQueue({ tiles, room }: { tiles: readonly Tile[]; room?: Box 
   );
 }
 
-/** A node's cores, which its tasks fill one after the other. */
-export function Cores({ node, hasWords }: { node: string; hasWords: boolean }): JSX.Element {
+/** A node's cores, which its tasks fill one after the other, each with its own colour and number. */
+export function Cores({ node, tiles, isWide }: { node: string; tiles: readonly Tile[]; isWide: boolean }): JSX.Element {
   const total = useCluster(({ snapshot }) => machineNamed(snapshot, node)?.cpus ?? 1);
   const share = useCluster(({ snapshot }) => {
     const machine = machineNamed(snapshot, node);
     return machine ? Math.round((20 * totalOf(loadsOn(snapshot, machine), 'cores')) / machine.cpus) / 20 : 0;
   });
+  const used = useCluster(
+    useShallow(({ snapshot }) => tiles.map((one) => loadOf(snapshot, one.container)?.cores ?? 0)),
+  );
   const boxes = total > MOST_CORES ? 1 : Math.ceil(total);
+  // The tasks lie end to end, so one can reach from a box into the next.
+  const edge = (task: number, box: number): number => {
+    const before = used.slice(0, task).reduce((sum, cores) => sum + cores, 0);
+    return Math.max(0, Math.min(1, (before * boxes) / total - box));
+  };
   const cores = plural(total, { one: '# CPU', other: '# CPUs' });
   const percent = percentText(Math.min(1, share));
   const label = isFull(share)
@@ -78,14 +89,28 @@ export function Cores({ node, hasWords }: { node: string; hasWords: boolean }): 
     <LabelledMark
       label={label}
       data-layer="tasks"
+      data-drawing="cores"
       data-cores={isFull(share) ? 'full' : share}
       className="part-line cores"
     >
-      <Cpu aria-hidden="true" />
-      {[...Array(boxes).keys()].map((core) => (
-        <i key={core} style={{ backgroundSize: `${100 * Math.max(0, Math.min(1, share * boxes - core))}%` }} />
+      {[...Array(boxes).keys()].map((box) => (
+        <i key={box}>
+          {tiles.map((tile, at) => (
+            <CoreShare key={tile.ref} tile={tile} share={edge(at + 1, box) - edge(at, box)} />
+          ))}
+        </i>
       ))}
-      {hasWords && <span>{isFull(share) ? t`All CPUs busy` : cores}</span>}
+      <span data-wide={isWide || undefined}>{isWide && isFull(share) ? t`All CPUs busy` : cores}</span>
     </LabelledMark>
+  );
+}
+
+function CoreShare({ tile, share }: { tile: Tile; share: number }): JSX.Element | null {
+  const hue = useHueStyle(tile.hueIndex);
+  if (share === 0) return null;
+  return (
+    <b className="core-share" style={{ ...hue, width: `${100 * share}%` }}>
+      {share >= NUMBERED_SHARE && tile.initial}
+    </b>
   );
 }

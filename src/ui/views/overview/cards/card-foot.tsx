@@ -21,25 +21,31 @@ export function CardFoot({ card, style }: { card: Card; style: CSSProperties }):
     <div className="absolute z-2 flex flex-wrap" style={{ ...style, columnGap: FIXTURE_GAP }}>
       {card.fixtures.map((fixture) => (
         <div key={fixture.key} style={{ width: fixture.w, order: Number(fixture.is === 'missed') }}>
-          {drawn(fixture, card.node.name)}
+          {drawn(fixture, card.node)}
         </div>
       ))}
     </div>
   );
 }
 
-function drawn({ key: _, ...fixture }: Fixture, node: string): JSX.Element {
+function drawn({ key: _, ...fixture }: Fixture, node: Card['node']): JSX.Element {
   switch (fixture.is) {
     case 'missed':
-      return <MissedHeartbeats {...fixture} node={node} />;
+      return <MissedHeartbeats {...fixture} node={node.name} />;
     case 'certificate':
       return <Certificate {...fixture} />;
     case 'detail':
       return <DetailLines details={[fixture.detail]} />;
+    case 'desired':
+      return (
+        <div data-drawing="desired" className="overview-desired">
+          <DetailLines details={fixture.lines} />
+        </div>
+      );
     case 'capacity':
       return <CapacityBar plan={fixture.plan} />;
     case 'cores':
-      return <Cores node={node} hasWords={fixture.hasWords} />;
+      return <Cores node={node.name} tiles={node.tiles} isWide={fixture.isWide} />;
     case 'volume':
       return <Volume {...fixture} />;
     case 'volumes':

@@ -17,8 +17,9 @@ type Unsized = {
   | { is: 'missed'; count: number; limit: number; hearts: number; text: string }
   | { is: 'certificate'; state: NonNullable<Holdings['certificate']>; lines: string[] }
   | { is: 'detail'; detail: Detail }
+  | { is: 'desired'; lines: Detail[] }
   | { is: 'capacity'; plan: CapacityPlan }
-  | { is: 'cores'; hasWords: boolean }
+  | { is: 'cores'; isWide: boolean }
   /** A large volume has two lines. Of many, only the icons are shown. */
   | { is: 'volume'; volume: HeldVolume; isLarge: boolean; name: string; state: string }
   | { is: 'volumes'; volumes: HeldVolume[] }
@@ -53,9 +54,10 @@ export function fixturesOf(
     all.push({ is: 'certificate', key: 'certificate', state: certificate, lines, h: Math.max(1, lines.length) * LINE });
   }
   for (const detail of node.details) all.push({ is: 'detail', key: `${detail.icon} ${detail.text}`, detail, h: LINE });
+  if (node.desired.length > 0) all.push(desiredFixture(node.desired, room.h));
   if (node.capacity)
     all.push({ is: 'capacity', key: 'capacity', plan: planCapacity(node.capacity, w, measure), h: 2 * LINE });
-  if (node.mayFillCores) all.push({ is: 'cores', key: 'cores', hasWords: w >= 150, h: LINE });
+  if (node.showsCores) all.push({ is: 'cores', key: 'cores', isWide: w >= 150, h: LINE });
   all.push(...volumeFixtures(node.holdings.volumes, w, isRoomy, measure));
   for (const held of files) {
     const text = fitting(filesTexts(held), w - ICON.line, plain) ?? '';
@@ -90,6 +92,14 @@ function missedFixture({ session, notes, isDueLater }: NodeModel, w: number, may
   const beside = fitting(texts, w - hearts * HEART - 5, ruler);
   const text = beside ?? (mayWrap ? fitting([...texts, ...(isCounting ? [TIME] : [])], w, ruler) : undefined) ?? '';
   return { is: 'missed', key: 'missed', count, limit, hearts, text, h: LINE * (text && !beside ? 2 : 1) };
+}
+
+/** The last line counts the services that have no room. */
+function desiredFixture(all: Detail[], height: number): Unsized {
+  const most = Math.max(2, Math.floor(height / LINE));
+  const count = all.length - most + 1;
+  const lines = all.length > most ? [...all.slice(0, most - 1), { text: t`and ${count} more` }] : all;
+  return { is: 'desired', key: 'desired', lines, h: lines.length * LINE };
 }
 
 /** Returns null for a fixture that needs the whole width. */

@@ -2,6 +2,10 @@ import { expect, test } from 'vitest';
 import { layoutOf, modelOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
 import { taskOf, withMachine, withNode } from '../../../../testing/fixtures/ui/snapshots.ts';
 import { fillRoom } from '../../parts/columns/fill.ts';
+import { serviceLooks } from '../../parts/columns/service-looks.ts';
+import { LINE } from '../../parts/sizes.ts';
+import { overviewModel } from '../model/model.ts';
+import { fixturesOf } from './fixtures.ts';
 import { layoutOverview } from './layout.ts';
 
 const LAPTOP = { width: 1138, height: 402 };
@@ -197,4 +201,20 @@ test("on its side, the ports stand clear of their card, on the clients' line", (
   const { box, ports } = cards.get('node1');
   expect(ports[0].x).toBe(clientLine);
   expect(ports[0].x - ports[0].width / 2).toBeGreaterThan(box.x + box.w);
+});
+
+test.each([
+  [4, ['Desired state', 'web: 4 replicas', 'db: 1 replica', 'agent']],
+  [3, ['Desired state', 'web: 4 replicas', 'and 2 more']],
+])('with room for %i lines, a manager lists its own copy of the desired state', (lines, texts) => {
+  const storedServices = [
+    { name: 'web', replicas: 4 },
+    { name: 'db', replicas: 1 },
+    { name: 'agent', replicas: null },
+  ];
+  const snapshot = withMachine(testCluster(1, 1, web(2)), 'node1', { storedServices });
+  const { nodes } = overviewModel(snapshot, snapshot, serviceLooks(snapshot), [], { desired: '' });
+  const room = { w: 140, h: lines * LINE, isSideways: false };
+  const shown = nodes.map((node) => fixturesOf(node, room, false, () => 0).fixtures);
+  expect(shown).toMatchObject([[{ is: 'desired', lines: texts.map((text) => ({ text })) }], []]);
 });

@@ -1,5 +1,5 @@
 /** The lines that a tile or a card gains while a drawing is asked for. */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
 import { memorySize } from '../../../../diagnosis/words/wording.ts';
 import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
@@ -47,6 +47,15 @@ export function tokenDetails({ nodeId, isLeader }: MachineView, events: readonly
     (one) => one.id > joined.id && one.kind === 'cluster.updated' && one.data.rotated.includes(`${role} token`),
   );
   return [{ icon: 'key', text: t`Came with:` }, tokens[role], ...(isRotated ? [{ text: t`(since replaced)` }] : [])];
+}
+
+/** Lists the services in a manager's own copy of the store. */
+export function desiredDetails({ storedServices }: MachineView): Detail[] {
+  if (!storedServices) return [];
+  const services = storedServices.map(({ name, replicas }) => ({
+    text: replicas === null ? name : `${name}: ${plural(replicas, { one: '# replica', other: '# replicas' })}`,
+  }));
+  return [{ icon: 'volume', text: t`Desired state` }, ...services];
 }
 
 export function cardDetails(asked: AskedDrawings, machine: MachineView, snapshot: Snapshot): Detail[] {

@@ -16,7 +16,7 @@ import { type ColumnPlan, columnPlan } from '../../parts/columns/plan.ts';
 import type { Detail, ServiceLook, Tile } from '../../parts/tile.ts';
 import { type WiredNode, wiredNode } from '../../parts/wiring/wired-node.ts';
 import { type Capacity, capacityOf, waitingForRoom } from './capacity.ts';
-import { cardDetails, tileDetails, tokenDetails } from './details.ts';
+import { cardDetails, desiredDetails, tileDetails, tokenDetails } from './details.ts';
 import { type Holdings, holdingsOf } from './holdings.ts';
 import { type Loop, loopOf } from './loop.ts';
 import { type NamedMark, namedMarks } from './named-marks.ts';
@@ -33,9 +33,11 @@ export interface NodeModel extends WiredNode {
   rank: Rank | null;
   holdings: Holdings;
   details: Detail[];
+  /** The heading and the lines of its copy of the desired state, if that is shown. */
+  desired: Detail[];
   capacity: Capacity | null;
-  /** It has enough tasks with a CPU cost to use all its cores. */
-  mayFillCores: boolean;
+  /** It has enough tasks with a CPU cost to use all its cores, or a lesson asks for them. */
+  showsCores: boolean;
 }
 
 interface Following {
@@ -134,8 +136,11 @@ export function overviewModel(
         ...(asked.token === undefined ? [] : tokenDetails(machine, past())),
         ...(transfer ? [{ text: transfer }] : []),
       ],
+      desired: asked.desired === undefined ? [] : desiredDetails(machine),
       capacity: capacityOf(machine, snapshot, waiting),
-      mayFillCores: loadsOn(snapshot, machine).length >= Math.max(1, machine.cpus),
+      showsCores:
+        loadsOn(snapshot, machine).length >= Math.max(1, machine.cpus) ||
+        (asked.cores !== undefined && machine.power && machine.role !== null),
     };
   });
   const showsComponents = asked.leader !== undefined;

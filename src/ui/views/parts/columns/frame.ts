@@ -73,6 +73,7 @@ const DRAWING_LINES: Partial<Record<Drawing, [number, number]>> = {
   mount: [2, 2],
   grant: [1, 1],
   store: [1, 1],
+  desired: [3, 3],
   trust: [3, 1],
   token: [3, 1],
   limit: [1, 1],
