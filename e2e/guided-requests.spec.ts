@@ -16,12 +16,15 @@ async function openStep(swarm: SwarmPage, id: string, step: number): Promise<Les
 test('a step retells the request of the one before, and Next and Back leave its story', async ({ swarm, page }) => {
   const lesson = await openStep(swarm, 'routing-mesh', 2);
   await lesson.answer([2]);
-  await lesson.region.locator('[data-move]').click();
+  await swarm.stage.getByRole('button', { name: 'Send a request', exact: true }).click();
+  await expect(swarm.stage).toContainText('node1:80 from outside');
+  await wayBack(page).click();
   await lesson.advanceUntilDone();
   // The learner reads for longer than the caption offers a request.
   await swarm.advance(60);
   await lesson.next.click();
   await expect(captionOf(page)).toContainText('The request enters at node1');
+  await expect(swarm.stage).toContainText('node1:80 from outside');
   await lesson.button('Back').click();
   await expect(lesson.step).toHaveText('Call the wrong node');
   await expect(wayBack(page)).toBeHidden();

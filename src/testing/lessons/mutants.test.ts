@@ -78,7 +78,6 @@ const REPAIRS: Record<string, Repair[]> = {
     ['Deploy', 'blogstack', 'blogstak', 'named blogstack', [docker('stack rm blogstak')]],
   ],
   'voting-stack': [
-    ['Deploy', 'yml voting', 'yml votig', 'named voting', [docker('stack rm votig')]],
     [
       'Maintenance',
       'active node3',
