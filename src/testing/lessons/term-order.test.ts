@@ -10,9 +10,6 @@ import { LABEL_TERMS } from '../../diagnosis/words/introduced-terms.ts';
 import { shippedTalks } from '../talks/shipped.ts';
 import { courseFiles, courseLessons } from './course-files.ts';
 
-/** The sequences of steps whose order is checked. */
-const CHECKED: readonly (keyof typeof sequences)[] = ['class-45'];
-
 /** Whoever knows `docker run` knows these. */
 const KNOWN: readonly TermId[] = ['container', 'image'];
 
@@ -66,8 +63,8 @@ const sequences = {
     .flatMap(({ id, steps }) => steps.map((step) => ({ place: id, step }))),
 };
 
-test.each(CHECKED)('%s uses no term before the step that introduces it', (name) => {
-  expect(earlyUses(sequences[name]).join('\n')).toBe('');
+test.each(Object.entries(sequences))('%s uses no term before the step that introduces it', (_, steps) => {
+  expect(earlyUses(steps).join('\n')).toBe('');
 });
 
 test('a term is early in prose before its link, but not in code', () => {

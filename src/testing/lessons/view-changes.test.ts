@@ -21,9 +21,6 @@ const NAMES: Record<string, Record<LessonView, RegExp>> = {
   },
 };
 
-/** These lessons do not name all their views yet. */
-const EXEMPT = ['rush-hour', 'drupal-and-postgres', 'routing-mesh', 'stack', 'blog', 'voting-stack'];
-
 function silentChanges({ id, lens, steps }: Lesson, names: Record<LessonView, RegExp>): string[] {
   return steps.flatMap((step, index) => {
     const before = steps.slice(0, index).findLast((one) => one.lens)?.lens ?? lens ?? 'cluster';
@@ -41,6 +38,6 @@ function silentChanges({ id, lens, steps }: Lesson, names: Record<LessonView, Re
 }
 
 test.each(Object.entries(NAMES))('in "%s", a step that changes the view names the new one', (language, names) => {
-  const lessons = courseLessons(language).filter(({ id }) => !EXEMPT.includes(id));
+  const lessons = courseLessons(language);
   expect(lessons.flatMap((lesson) => silentChanges(lesson, names))).toEqual([]);
 });
