@@ -3,7 +3,9 @@
 import { movesOf } from '../../../course/format/lesson.ts';
 import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
+import { termsInLesson } from '../../../course/steps/introductions.ts';
 import { namedParts } from '../../../course/steps/named-parts.ts';
+import { needsSidebar } from '../../../course/steps/sidebar-need.ts';
 import { hiddenParts, STORY_PARTS } from '../../../course/steps/step-parts.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { historyKey, useCluster } from '../../state/cluster-store.ts';
@@ -11,9 +13,11 @@ import { releaseStepRows } from '../../state/dock.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { limitTerms } from '../../state/pending-terms.ts';
 import { useSettings } from '../../state/settings.ts';
 import { dismissRecaps, useStories } from '../../state/stories.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
+import { lessonSources } from '../store/course.ts';
 import { type LessonState, stepOf, useLesson, visitOf } from '../store/lesson-store.ts';
 import { placeOf } from './step-places.ts';
 import { viewOf } from './step-settings.ts';
@@ -69,6 +73,7 @@ function hideParts(): void {
   const state = useLesson.getState();
   const [hidden, step] = [partsToHide(), stepOf(state)];
   useHiddenParts.setState({ hidden });
+  limitTerms(state.lesson && termsInLesson(state.lesson, state.stepIndex, lessonSources));
   const speaksFreely = !step || hidden.length === 0 || namedParts(step, []).includes('caption');
   useGuide.setState({ stepBeganAt: speaksFreely ? null : (visitOf(state, state.reached).start?.now ?? 0) });
 }
@@ -107,6 +112,8 @@ function noteUndoFloor(): void {
 export function startStepFocus(): void {
   useLesson.subscribe((state, before) => {
     if (state.lesson !== before.lesson || state.busy === 'beginning') hasExplored = false;
+    if (state.lesson !== before.lesson)
+      useHiddenParts.setState({ isSidebarSpare: state.lesson !== null && !needsSidebar(state.lesson) });
     const isNewVisit = visitOf(state, state.reached).start !== visitOf(before, before.reached).start;
     if (isNewVisit) detour = 'none';
     if (isNewVisit || state.lesson !== before.lesson || state.stepIndex !== before.stepIndex) hideParts();

@@ -1,6 +1,8 @@
 /** Says how far the leader or a candidate is from a majority. */
+
 import { plural, t } from '@lingui/core/macro';
 import { refusalOf } from '../../../diagnosis/findings/command-refused/refusals.ts';
+import { isIntroduced } from '../../../diagnosis/words/introduced-terms.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { exchangeRaft, majorityOf } from '../../../protocol/reachability.ts';
 import type { RaftView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -51,7 +53,9 @@ function contactTally(leader: Member, managers: readonly Manager[], links: Snaps
 
 /** A member that the candidate cannot reach counts against it, as a refusal does. */
 function voteTally(candidate: Member, managers: readonly Manager[], links: Snapshot['links']): Tally {
-  const { votesGranted: yes, votesRejected, members } = candidate.raft;
+  const { votesGranted, votesRejected, members } = candidate.raft;
+  // Its own vote is listed only once it is on the disk.
+  const yes = [candidate.name, ...without(votesGranted, [candidate.name])];
   const open = without(reachedBy(candidate, managers, links), votesRejected);
   return { yes, no: without(without(members, yes), without(open, yes)), members };
 }
@@ -65,7 +69,10 @@ export function raftStatus(
   if (leader) {
     const tally = contactTally(leader, managers, links, now);
     const [count, total, quorum] = [tally.yes.length, tally.members.length, majorityOf(tally.members.length)];
-    return { text: t`${count} of ${total} in contact, quorum is ${quorum}`, tally, isHealthy: count >= quorum };
+    const text = isIntroduced('quorum')
+      ? t`${count} of ${total} in contact, quorum is ${quorum}`
+      : t`${count} of ${total} in contact`;
+    return { text, tally, isHealthy: count >= quorum };
   }
   const candidate = newestWithRole(managers, 'candidate');
   if (candidate) {
@@ -78,7 +85,10 @@ export function raftStatus(
   const yes = managers.filter((manager) => manager.isMember && isRunning(manager)).map(({ name }) => name);
   const [count, total, quorum] = [yes.length, members.length, majorityOf(members.length)];
   const tally = { yes, no: without(members, yes), members };
-  return { text: t`No leader: ${count} of ${total} running, quorum is ${quorum}`, tally, isHealthy: false };
+  const text = isIntroduced('quorum')
+    ? t`No leader: ${count} of ${total} running, quorum is ${quorum}`
+    : t`No leader: ${count} of ${total} running`;
+  return { text, tally, isHealthy: false };
 }
 
 /** Gives the count behind the latest command's refusal to demote a manager, for as long as that count holds. */
