@@ -37,6 +37,20 @@ test('any node serves the page, the request can be followed, and it is refused w
   await expect(browser.window.getByRole('button', { name: 'Forward' })).toHaveCount(0);
 });
 
+test('a reload stays with its task, and a new connection reaches another @long', async ({ swarm }) => {
+  await swarm.open();
+  const browser = await openBrowser(swarm);
+  await browser.visit('http://node2/');
+  await expect(browser.answer).toContainText('connection open');
+  const [task] = /web\.\d/.exec(await browser.answer.innerText())!;
+  await browser.press('Reload');
+  await expect(swarm.page.getByText('Swarm balances connections, not requests').first()).toBeVisible();
+  await expect(browser.answer).toContainText(task);
+  await browser.press('New connection');
+  await expect(browser.answer).toContainText(/200 · web\.\d/);
+  await expect(browser.answer).not.toContainText(task);
+});
+
 test('the installer of Drupal asks for a database host and continues once it reaches one @long', async ({ swarm }) => {
   await swarm.open();
   for (const command of [

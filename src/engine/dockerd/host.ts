@@ -80,8 +80,8 @@ export interface SwarmStatus {
   /** The manager has joined the Raft group and serves the control API. */
   readonly controlAvailable: boolean;
   readonly error: string;
-  /** Present while the manager of a promoted node cannot start. */
-  readonly promotionError?: string | undefined;
+  /** Empty or absent unless the manager of a promoted node cannot start. */
+  readonly promotionError?: string;
   /** Managers this node knows of; `address` is `ip:port`. */
   readonly remoteManagers: readonly { readonly nodeId: string; readonly address: string }[];
   /** The swarm networks present on this node: `ingress` and those of its tasks. */

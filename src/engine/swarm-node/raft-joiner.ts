@@ -91,7 +91,7 @@ export class RaftJoiner {
     if (!reply.ok && reply.message === UNREACHABLE && this.state.pending?.kind === 'join' && !this.node.endlessJoins)
       return this.io.schedule(STOP_TIME, 'swarm.raft-refused', { message: UNREACHABLE_TEXT });
     const isUnreachable = !reply.ok && reply.message === UNREACHABLE && this.state.localState === 'active';
-    this.state.promotionError = isUnreachable ? UNREACHABLE_TEXT : undefined;
+    this.state.promotionError = isUnreachable ? UNREACHABLE_TEXT : '';
     if (!reply.ok) return this.io.schedule(RETRY, 'swarm.join-raft', {});
     this.node.stopManager();
     this.state.joinIncarnation = '';

@@ -25,8 +25,8 @@ export interface SwarmNodeState {
   identity: Identity | null;
   localState: 'inactive' | 'pending' | 'active' | 'error' | 'locked';
   error: string;
-  /** Present while the manager of a promoted node cannot start. Simplified: only `docker info` shows it, and the agent works on. */
-  promotionError?: string | undefined;
+  /** Empty unless the manager of a promoted node cannot start. Simplified: only `docker info` shows it, and the agent works on. */
+  promotionError: string;
   manager: ManagerState | null;
   agent: AgentState | null;
   /** An API call that waits for init or join to end. */
@@ -64,6 +64,7 @@ export function initialSwarmNode(): SwarmNodeState {
     identity: null,
     localState: 'inactive',
     error: '',
+    promotionError: '',
     manager: null,
     agent: null,
     pending: null,

@@ -384,7 +384,7 @@ export class SwarmNode {
       role: reply.role,
     });
     this.state.joinIncarnation = '';
-    this.state.promotionError = undefined;
+    this.state.promotionError = '';
     // This comes first, so that the log is deleted by the time the new role is on disk.
     if (reply.role === 'worker') this.stopManager();
     this.io.saveIdentity({

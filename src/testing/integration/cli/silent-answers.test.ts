@@ -29,3 +29,12 @@ it('a promoted node reports that the leader cannot call it back, until it can', 
   await user.ok('node2', 'sudo iptables -F INPUT');
   await user.until('node2', info, /^active true$/);
 });
+
+it('a node forgets its failed promotion when it leaves', async () => {
+  const user = swarmOf(1, 1);
+  await user.ok('node2', 'sudo iptables -A INPUT -p tcp --dport 2377 -j DROP');
+  await user.ok('node1', 'docker node promote node2');
+  await user.until('node2', 'docker info', /Swarm: error/);
+  await user.ok('node2', 'docker swarm leave --force');
+  expect(await user.ok('node2', 'docker info')).toContain('Swarm: inactive');
+});

@@ -26,7 +26,8 @@ async function repeat(title, [host, command], flags = '') {
   const user = swarmOf(1, 2);
   for (const node of ['node1', 'node2', 'node3']) await user.ok(node, 'docker pull nginx:alpine');
   const options = `--replicas ${replicas} --limit-cpu 0.1 --container-label swarmscope.cpu=10ms -p 80:80 ${flags}`;
-  await user.ok('node1', `docker service create --name app ${options} nginx:alpine`);
+  // nginx only plays the experiments' server, so it does not get the signal on which it would finish its queue.
+  await user.ok('node1', `docker service create --name app ${options} --stop-signal SIGTERM nginx:alpine`);
 
   const { world } = user;
   const began = world.now;
