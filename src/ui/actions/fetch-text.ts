@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { decodeTextOrNull } from '../../lib/decode-text.ts';
 import { readAll, TooLarge } from '../../sandbox/saved/link-packing.ts';
-import { fileAddress, gitlabApiAddress } from './file-address.ts';
+import { fileAddress, gistSpellings, gitlabApiAddress, gitlabBranchings } from './file-address.ts';
 
 const TIMEOUT_SECONDS = 15;
 const ANONYMOUS = { credentials: 'omit', referrerPolicy: 'no-referrer', cache: 'no-cache' } as const;
@@ -14,6 +14,8 @@ export interface FetchedText {
 }
 
 export class NotFound extends Error {}
+/** Further requests would only prolong the host's refusal. */
+export class RateLimited extends Error {}
 
 /** The files that can stand for a folder, the likeliest first. */
 export const INDEX_PAGES = ['README.md', 'index.json', '_index.md', 'index.md', 'readme.md'];
@@ -26,15 +28,18 @@ export function fetchLinked(
   cancelled: AbortSignal,
 ): Promise<FetchedText> {
   const addresses = INDEX_PAGES.map((index) => fileAddress(typed, page, index).href);
-  // The anchor of a gist's file has lost its capitals and underscores.
-  if (typed.includes('#file-'))
-    for (const respell of [(stem: string) => stem.toUpperCase(), (stem: string) => stem.replaceAll('-', '_')])
-      addresses.push(addresses[0]!.replace(/[^/]+(?=\.\w+$)/, respell));
+  const anchor = /^(?:https?:\/\/)?gist\.github\.com\/.*(#file-.*)/.exec(typed.trim())?.[1];
+  const tried = addresses.flatMap(anchor ? gistSpellings : gitlabBranchings);
   return fetchFirst(
-    [...new Set(addresses)].map((address) => new URL(address)),
+    [...new Set(tried)].map((address) => new URL(address)),
     maxBytes,
     cancelled,
-  );
+  ).catch((error: unknown) => {
+    if (!anchor || !(error instanceof NotFound)) throw error;
+    throw new NotFound(
+      t`No file of the gist was found for ${anchor}, which does not tell the exact name. Press Raw beside the file, and use that address.`,
+    );
+  });
 }
 
 /** If none of the files exists, the error names the first. */
@@ -68,7 +73,12 @@ export async function fetchFile(url: URL, maxBytes: number, cancelled: AbortSign
   return request(api, file, maxBytes, cancelled).then(
     ({ text }) => ({ text, source: url }),
     // A school's own GitLab may have closed its API and opened its raw files.
-    (error: unknown) => request(url, file, maxBytes, cancelled).catch(() => Promise.reject(error)),
+    (error: unknown) =>
+      error instanceof RateLimited
+        ? Promise.reject(error)
+        : request(url, file, maxBytes, cancelled).catch((later: unknown) =>
+            Promise.reject(later instanceof RateLimited ? later : error),
+          ),
   );
 }
 
@@ -84,7 +94,7 @@ async function request(url: URL, file: string, maxBytes: number, cancelled: Abor
   });
   if (!response.ok) {
     await response.body?.cancel();
-    throw statusError(response.status, file);
+    throw statusError(response.status, file, host);
   }
   const bytes = await readAll(response.body ?? new Blob().stream(), maxBytes).catch((error: unknown) => {
     if (error instanceof TooLarge) return null;
@@ -108,7 +118,11 @@ function whyUnread(url: URL, signal: AbortSignal): Promise<string> {
   );
 }
 
-function statusError(status: number, file: string): Error {
+function statusError(status: number, file: string, host: string): Error {
+  if (status === 429)
+    return new RateLimited(
+      t`${host} has had too many requests (status 429). Try again in a few minutes, or download the files and choose them here.`,
+    );
   if (status === 404 || status === 410)
     return new NotFound(
       t`${file} was not found (status ${status}). Check the address. If the file is private, download it and choose it here.`,

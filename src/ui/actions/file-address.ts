@@ -36,8 +36,8 @@ export function rawAddress({ host, origin, pathname, hash }: URL): URL | null {
   }
   if (host === 'gist.github.com') {
     const [, gist, revision = '', file] = /^(\/[^/]+\/[\da-f]+)(?:\/raw)?(\/[\da-f]{40})?(\/.+)?$/.exec(path) ?? [];
-    // The anchor of `lab.md` is `#file-lab-md`. Without a name, a gist serves its first file.
-    const named = /^#file-(.+)-([a-z]+)$/.exec(hash)?.slice(1).join('.');
+    // The anchor of `lab.md` is `#file-lab-md`, or `#file-lab-md-L3` for a line. Without a name, a gist serves its first file.
+    const named = /^#file-(.+?)(?:-([a-z]+))?(?:-L[\dC]+)*$/.exec(hash)?.slice(1).filter(Boolean).join('.');
     return gist
       ? new URL(`https://gist.githubusercontent.com${gist}/raw${revision}${file ?? (named ? `/${named}` : '')}`)
       : null;
@@ -46,6 +46,24 @@ export function rawAddress({ host, origin, pathname, hash }: URL): URL | null {
   const [, project, view, rest] = /^(.+)\/-\/(blob|raw|tree)(\/.+)$/.exec(path) ?? [];
   if (project) return inRepository(`${origin}${project}/-/raw`, view, rest);
   return host === 'gitlab.com' && /^(\/[^/-][^/]*){2,}$/.test(path) ? inRepository(`${origin}${path}/-/raw`) : null;
+}
+
+/** The anchor of a gist's file has lost its capitals and underscores. Returns the addresses that its usual spellings have. */
+export function gistSpellings(raw: string): string[] {
+  const capitals = [/^$/, /.+/, /^./, /\b./g];
+  return ['-', '_'].flatMap((joint) =>
+    capitals.map((letters) =>
+      raw.replace(/[^/.]+(?=(\.\w+)?$)/, (stem) =>
+        stem.replace(letters, (one) => one.toUpperCase()).replaceAll('-', joint),
+      ),
+    ),
+  );
+}
+
+/** GitLab's address does not tell where a branch with slashes ends. Returns it for a branch with up to three, which are encoded. */
+export function gitlabBranchings(raw: string): string[] {
+  const longer = (address: string): string => address.replace(/(\/-\/raw\/[^/]+)\/(?=[^/?]+\/)/, '$1%2F');
+  return [raw, longer(raw), longer(longer(raw)), longer(longer(longer(raw)))];
 }
 
 /** Returns the top folder of the repository or gist that a raw file is in, or null. */

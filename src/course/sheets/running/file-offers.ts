@@ -42,7 +42,13 @@ export function filesAtHand(lack: Lack, document: SheetDocument, part: Part, dir
   const beside = location?.startsWith('file:') ? pathOf(location).replace(/[^/]*$/, '') : '';
   const found = inFolder(lack.name, folder);
   const isEntered = (prefix: string): boolean => prefix !== '' && `${directory}/`.endsWith(`/${prefix}`);
-  return [isEntered, (prefix: string) => prefix === beside, (prefix: string) => prefix === '']
+  // Killercoda keeps a scenario's files beside its index.
+  const scenario = (prefix: string): string => prefix.replace(/assets\/$/, '');
+  const isAssets = (prefix: string): boolean =>
+    beside.startsWith(scenario(prefix)) &&
+    Object.hasOwn(folder.files, `${scenario(prefix)}index.json`) &&
+    prefix !== scenario(prefix);
+  return [isEntered, isAssets, (prefix: string) => prefix === beside, (prefix: string) => prefix === '']
     .map((isMeant) => found.find(({ prefix }) => isMeant(prefix)))
     .find(Boolean)?.files;
 }

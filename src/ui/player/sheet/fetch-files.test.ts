@@ -1,19 +1,17 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { readSheet } from '../../../course/sheets/read-sheet.ts';
+import { mockWeb } from '../../../testing/fixtures/ui/mock-web.ts';
 import { sourceOf } from './fetch-files.ts';
 
 const ROOT = 'https://raw.githubusercontent.com/me/labs/HEAD/';
 const STACK = 'services:\n  a:\n    build: ./web\nconfigs:\n  b:\n    file: ./site.conf\n';
 
+let asked: string[];
+
 afterEach(() => vi.unstubAllGlobals());
 
-function fetchFor(lack, commands, served, address = `${ROOT}one/lab.md`, directory = '/home/docker') {
-  vi.stubGlobal('fetch', async ({ href }) => {
-    const text = served[href.slice(ROOT.length)];
-    return Object.defineProperty(new Response(text ?? '', { status: text === undefined ? 404 : 200 }), 'url', {
-      value: href,
-    });
-  });
+function fetchFor(lack, commands, served, address = `${ROOT}one/lab.md`, directory = '/home/docker', otherwise = 404) {
+  asked = mockWeb(Object.fromEntries(Object.entries(served).map(([path, text]) => [ROOT + path, text])), otherwise);
   const document = { source: `~~~\n${commands}\n~~~`, corrections: {}, values: {} };
   const sheet = readSheet(document);
   return sourceOf(lack, sheet.parts[0], directory, { saved: { address, document }, sheet })?.fetch(
@@ -65,4 +63,25 @@ test('a file that is missing or too large is reported', async () => {
   await expect(fetchFor(file('a.yml'), 'cat a.yml', { 'one/a.yml': 'a'.repeat(500_001) })).rejects.toThrow(
     'larger than 500 kB',
   );
+});
+
+test("Killercoda's files come from the assets beside its index", async () => {
+  const served = { 'k/assets/a.yml': 'a', 'k/assets/b.txt': 'b' };
+  const fetched = fetchFor(file('a.yml'), 'cat a.yml\ncat b.txt', served, `${ROOT}k/index.json`);
+  expect(await pathsOf(fetched)).toEqual(['a.yml', 'b.txt']);
+});
+
+test.each([file('a.yml'), { kind: 'repository', name: 'https://github.com/me/labs' }])(
+  'the search for a $kind stops at status 429, and says so',
+  async (lack) => {
+    const commands = 'git clone https://github.com/me/labs\ncd labs\ncat a.yml\ncat b.yml';
+    await expect(fetchFor(lack, commands, {}, undefined, undefined, 429)).rejects.toThrow('too many requests');
+    expect(asked).toHaveLength(1);
+  },
+);
+
+test('the files that came before status 429 are kept', async () => {
+  const fetched = await fetchFor(file('a.yml'), 'cat a.yml', { 'one/a.yml': STACK }, undefined, undefined, 429);
+  expect(fetched).toMatchObject({ files: { 'a.yml': STACK }, skipped: [expect.stringContaining('too many requests')] });
+  expect(asked).toHaveLength(2);
 });

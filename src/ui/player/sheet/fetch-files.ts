@@ -9,7 +9,7 @@ import type { Part } from '../../../course/sheets/sheet.ts';
 import { filesUsedBy, filesUsedIn, joined, pathsWithin } from '../../../course/sheets/wanted-files.ts';
 import { readClone } from '../../../protocol/repositories.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
-import { fetchFile, fetchText, NotFound } from '../../actions/fetch-text.ts';
+import { fetchFile, fetchText, NotFound, RateLimited } from '../../actions/fetch-text.ts';
 import { rawAddress, repositoryRoot } from '../../actions/file-address.ts';
 import { MAX_FILE_BYTES, MAX_TOTAL_BYTES } from '../../components/read-files.ts';
 import { locationsOf } from './linked-pages.ts';
@@ -19,7 +19,7 @@ const MAX_REQUESTS = 150;
 
 export interface Fetched {
   files: Files;
-  /** One sentence for each file that exists and was left out. */
+  /** One sentence for each file that exists and was left out, the latest first. */
   skipped: string[];
 }
 
@@ -62,13 +62,15 @@ export function sourceOf(lack: Lack, part: Part, directory: string, { saved, she
     return source(cloned, false, async (crawl) => {
       await crawl.add(cloned, ['README.md', ...paths]);
       if (Object.keys(crawl.files).length === 0)
-        throw new Error(t`None of the repository's files was found. It may be private, or gone.`);
+        throw new Error(crawl.skipped[0] ?? t`None of the repository's files was found. It may be private, or gone.`);
     });
   }
   const location = locationsOf(saved)[part.page]!;
   const beside = location.startsWith('http') ? new URL('.', location).href : null;
+  // Killercoda keeps a scenario's files beside its index.
+  const assets = /\/index\.json(\?|$)/.test(saved.address) ? new URL('assets/', saved.address).href : null;
   const roots = [
-    ...new Set([beside, repositoryRoot(location), cloned].filter((root): root is string => Boolean(root))),
+    ...new Set([assets, beside, repositoryRoot(location), cloned].filter((root): root is string => Boolean(root))),
   ];
   if (roots.length === 0) return null;
   const written = new Set(sheet.parts.map(({ path }) => path));
@@ -91,8 +93,9 @@ class Crawl implements Fetched {
   readonly files: Record<string, string> = {};
   readonly skipped: string[] = [];
   readonly #signal: AbortSignal;
-  readonly #answers = new Map<string, Promise<string | null>>();
+  readonly #answers = new Map<string, string | null>();
   #bytes = 0;
+  #isRefused = false;
 
   constructor(signal: AbortSignal) {
     this.#signal = signal;
@@ -102,16 +105,14 @@ class Crawl implements Fetched {
     this.files[path] = (await fetchFile(url, MAX_FILE_BYTES, this.#signal)).text;
   }
 
-  /** The files are stored by their paths, after `prefix`. */
+  /** The files are stored by their paths, after `prefix`. They are fetched in turn, so that a refusal stops the rest. */
   async add(root: string, paths: readonly string[], prefix = ''): Promise<void> {
-    await Promise.all(
-      [...new Set(paths)].map(async (path) => {
-        const text = await this.#get(root + path);
-        if (text === null || Object.hasOwn(this.files, prefix + path)) return;
-        this.files[prefix + path] = text;
-        await this.add(root, filesUsedIn(path, text), prefix);
-      }),
-    );
+    for (const path of paths) {
+      const text = await this.#get(root + path);
+      if (text === null || Object.hasOwn(this.files, prefix + path)) continue;
+      this.files[prefix + path] = text;
+      await this.add(root, filesUsedIn(path, text), prefix);
+    }
   }
 
   /** The terminal's directory may mirror one below a root, and the missing path may begin above it. */
@@ -147,13 +148,14 @@ class Crawl implements Fetched {
   }
 
   /** Resolves to null for a file that is missing or left out. */
-  #get(address: string): Promise<string | null> {
-    if (!this.#answers.has(address) && this.#answers.size < MAX_REQUESTS)
-      this.#answers.set(address, this.#fetch(new URL(address)));
-    return (
-      this.#answers.get(address) ??
-      Promise.resolve(this.#skip(t`The sheet names too many files. Choose its folder instead.`))
-    );
+  async #get(address: string): Promise<string | null> {
+    if (this.#isRefused) return null;
+    if (!this.#answers.has(address)) {
+      if (this.#answers.size >= MAX_REQUESTS)
+        return this.#skip(t`The sheet names too many files. Choose its folder instead.`);
+      this.#answers.set(address, await this.#fetch(new URL(address)));
+    }
+    return this.#answers.get(address) ?? null;
   }
 
   async #fetch(url: URL): Promise<string | null> {
@@ -168,12 +170,13 @@ class Crawl implements Fetched {
       return this.#bytes > MAX_TOTAL_BYTES ? this.#skip(t`Files beyond 5 MB were left out.`) : text;
     } catch (error) {
       this.#signal.throwIfAborted();
+      this.#isRefused = error instanceof RateLimited;
       return error instanceof NotFound ? null : this.#skip((error as Error).message);
     }
   }
 
   #skip(reason: string): null {
-    if (!this.skipped.includes(reason)) this.skipped.push(reason);
+    if (!this.skipped.includes(reason)) this.skipped.unshift(reason);
     return null;
   }
 }
