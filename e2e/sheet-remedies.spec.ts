@@ -255,6 +255,19 @@ test('a placeholder below a line of HTML is asked for @long', async ({ swarm }) 
   await expect(swarm.page.getByLabel('Value for <target>')).toBeFocused();
 });
 
+test('a block that a stand-in answers has only run @long', async ({ swarm, page }) => {
+  await openLinked(
+    swarm,
+    lab('docker service create --name app -p 80:80 someone/app', 'curl -s localhost | head -n 1'),
+  );
+  const [service, request] = await cards(page).all();
+  await press(swarm, service);
+  await press(swarm, request);
+  await expect(request).toContainText('A stand-in has answered');
+  await expect(request.getByText('Ran', { exact: true })).toBeVisible();
+  await expect(ticks(page)).toHaveCount(1);
+});
+
 test('an editor earns its tick only by saving @long', async ({ swarm, page }) => {
   await openLinked(swarm, lab('nano notes.txt'));
   const editor = page.locator('.cm-content');

@@ -182,8 +182,8 @@ export class Machine {
           this.attachments.leave(container.id);
         },
       },
-      wrote: (container, stream, text) => this.dockerd.containerWrote(container.id, stream, text),
-      output: (token, stream, text) => this.dockerd.commandOutput(token, stream, text),
+      wrote: (container, ...output) => this.dockerd.containerWrote(container.id, ...output),
+      output: (...output) => this.dockerd.commandOutput(...output),
       cpus: () => hardware.machine(name).cpus,
       memoryBytes: () => hardware.machine(name).memoryBytes,
       architecture: () => this.architecture,

@@ -147,7 +147,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
       startServer(context, launcher, standIn as Program, launch, 'background');
       return 'background';
     }
-    context.log('stderr', `swarmscope: ${name} is not simulated, and is assumed to succeed.`);
+    context.log('stderr', `swarmscope: ${name} is not simulated, and is assumed to succeed.`, 'skipped');
     if (installsTools(launch.words)) recordPackages(context, [LANGUAGE_PACKAGES]);
     launcher.skipped = launch;
     return 'skipped';
@@ -170,9 +170,9 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
         },
         start: (launch) => start(context, launcher, launch),
       },
-      write(stream, text) {
+      write(stream, text, fact) {
         if (stream === 'stderr' && isMain) launcher.missedFile = missesUnknownFile(context, text);
-        context.write(stream, text);
+        context.write(stream, text, fact);
       },
       exit(code) {
         const { skipped } = launcher;

@@ -3,7 +3,7 @@
  * buttons and scripts send `ApiRequest`s, and a simulated daemon answers. `docker/engine-api.ts` has the JSON bodies.
  */
 
-import type { CommandReporter } from './command-report.ts';
+import type { CommandFact, CommandReporter } from './command-report.ts';
 
 /** HTTP methods the Engine API uses. */
 export type ApiMethod = 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
@@ -39,7 +39,7 @@ export interface Peeked {
 }
 
 /** A piece of a streamed answer: log output with its stream, or one JSON message. */
-export type ApiChunk = { stream: 'stdout' | 'stderr'; text: string } | { json: unknown };
+export type ApiChunk = { stream: 'stdout' | 'stderr'; text: string; fact?: CommandFact } | { json: unknown };
 
 /** A daemon's reply. `response` comes first, then `chunk`s and one `end` if it streams. */
 export type ApiReply =

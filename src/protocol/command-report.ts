@@ -14,6 +14,15 @@ export type CommandReport =
   | { is: 'deployed'; services: readonly DeployedService[]; file?: DeployedFile }
   | { is: 'built'; images: readonly string[] };
 
+/**
+ * Says where the simulator has taken the real thing's place, which neither a command's exit status nor its output need show.
+ * A fact goes only to the command's terminal, and is not recorded.
+ * - `stand-in`: a stand-in has answered a request.
+ * - `offline`: a request would have needed the real internet.
+ * - `skipped`: a program is not simulated, and is assumed to succeed.
+ */
+export type CommandFact = 'stand-in' | 'offline' | 'skipped';
+
 export interface CommandError {
   /** The daemon's message, or else the client's. The shell gives at most a standard phrase, because output can be private. */
   message: string;

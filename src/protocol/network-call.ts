@@ -5,6 +5,7 @@
  */
 
 import type { ApiReply } from './api.ts';
+import type { CommandFact } from './command-report.ts';
 import type { Firewall } from './firewall.ts';
 import type { RushHour } from './rush-hour.ts';
 
@@ -112,6 +113,8 @@ export interface CallAnswer {
   body: string;
   /** The server's certificate chain as PEM, if it speaks TLS. */
   certificate?: string;
+  /** The real server would answer differently. */
+  fact?: CommandFact;
 }
 
 export interface CallEnd {

@@ -1,4 +1,5 @@
 /** The worker reports on the commands of a lab sheet with these types. */
+import type { CommandFact } from './command-report.ts';
 
 /** These are named in a command, and another name can take their place. */
 export const NAME_KINDS = ['address', 'variable', 'node', 'service', 'container', 'network', 'stack'] as const;
@@ -41,8 +42,11 @@ export interface Lack {
 /** How one part of a lab sheet fared when the sheet was played on a cluster of its own. */
 export interface PartVerdict {
   part: string;
-  /** `needs-user`: it cannot be played unattended, for example because it asks for a value or opens an editor. */
-  outcome: 'works' | 'fails' | 'needs-user';
+  /**
+   * `ran`: nothing has failed, but it is not known whether it has worked.
+   * `needs-user`: it cannot be played unattended, for example because it asks for a value or opens an editor.
+   */
+  outcome: 'works' | 'ran' | 'fails' | 'needs-user';
   /** The cause of a problem, in the page's language, with code in backticks. Usually empty if it works. */
   reason: string;
   lack?: Lack;
@@ -58,8 +62,7 @@ export interface CommandTrace {
   directory: string;
   /** The variables that it uses and that its shell lacks, with their values in the other terminals. */
   unset: { name: string; elsewhere: string[] }[];
-  /** The beginning of the file that it has downloaded. */
-  downloaded: string;
+  facts: CommandFact[];
   /** It has opened an editor that saved nothing. */
   isUnsaved: boolean;
 }

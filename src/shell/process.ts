@@ -5,6 +5,7 @@
  */
 
 import type { ApiClient, CancelSignal, VirtualClock } from '../protocol/api.ts';
+import type { CommandFact } from '../protocol/command-report.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from '../protocol/editor.ts';
 import type { TraceEvent } from '../protocol/events.ts';
 import type { EngineSettings, Fault } from '../protocol/faults.ts';
@@ -74,6 +75,8 @@ export interface HostContext {
   network: NetworkClient;
   /** Resolves when a `docker` command may send its first request. Null or absent if it may at once. */
   startClient?(command: string, signal: CancelSignal): Promise<void> | null;
+  /** Tells the terminal a fact about its command. Absent where no terminal takes one. */
+  report?(fact: CommandFact): void;
   /** Set by the shell that runs the program. */
   throttle?: { charge(slices: number, now: number): number };
   /** As `uname -m` prints it. Absent means `x86_64`. */

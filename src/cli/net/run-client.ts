@@ -100,6 +100,7 @@ class ClientRun {
       isTerminal: stdout.terminal !== null,
       env: Object.fromEntries(env),
       write: (stream, text) => (stream === 'stdout' ? stdout : stderr).write(text),
+      report: (fact) => host.report?.(fact),
       readFile: (path) => host.files.read(resolvePath(cwd, path)),
       writeFile: (path, text) => host.files.write(resolvePath(cwd, path), text),
       connect: (token, call) => {

@@ -8,6 +8,7 @@ import { decode } from '../../docker/go-types/decode.ts';
 import { isArchive } from '../../lib/archive.ts';
 import type { ParseResult } from '../../lib/go-template/parse-result.ts';
 import type { ApiRequest } from '../../protocol/api.ts';
+import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import type { ControlRequest, ControlResult } from '../manager/controlapi/control-request.ts';
@@ -305,19 +306,19 @@ export class Dockerd implements Daemon {
   }
 
   /** Sends raw output of a container's main process to attached clients. */
-  containerWrote(id: string, stream: 'stdout' | 'stderr', text: string): void {
+  containerWrote(id: string, stream: 'stdout' | 'stderr', text: string, fact?: CommandFact): void {
     for (const [call, attached] of this.state.attachments)
-      if (attached.container === id && attached[stream]) this.host.chunk(call, { stream, text });
+      if (attached.container === id && attached[stream]) this.host.chunk(call, { stream, text, ...(fact && { fact }) });
   }
 
   /** Sends the output of an exec to its client. With a TTY, everything goes to stdout. */
-  commandOutput(token: string, stream: 'stdout' | 'stderr', text: string): void {
+  commandOutput(token: string, stream: 'stdout' | 'stderr', text: string, fact?: CommandFact): void {
     const waiting = this.state.waiting.get(token);
     const call = waiting && this.state.calls.get(waiting.call);
     if (!call) return;
     const { exec, isDetached } = call.partial as { exec: string; isDetached: boolean };
     const hasTerminal = this.state.execs.get(exec)?.tty ?? false;
-    if (!isDetached) this.host.chunk(call.id, { stream: hasTerminal ? 'stdout' : stream, text });
+    if (!isDetached) this.host.chunk(call.id, { stream: hasTerminal ? 'stdout' : stream, text, ...(fact && { fact }) });
   }
 
   /** Sends a service or task log line to the call that subscribed to it. */

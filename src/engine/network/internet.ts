@@ -29,15 +29,15 @@ const PRIVATE = [
 
 const script = (note: string, status: number): string => `#!/bin/sh\necho 'swarmscope: ${note}' >&2\nexit ${status}\n`;
 
-/** Placeholders for the downloads with which tutorials prepare a host, by host name and path. */
-const DOWNLOADS: readonly (readonly [RegExp, string])[] = [
+/** Placeholders for the downloads with which tutorials prepare a host, by host name and path. The hosts need none of these. */
+const NEEDLESS_DOWNLOADS: readonly (readonly [RegExp, string])[] = [
   [
     /^(get|test)\.docker\.com\/$|^github\.com\/docker\/(compose|machine)\/releases\//,
     script('Docker is installed on every host, so this script changes nothing.', 0),
   ],
   [/^download\.docker\.com\/.*(\/gpg|\.repo)$/, '# swarmscope: this is a placeholder. Packages are not simulated.\n'],
-  [/^get\.[^/]+\/$|\.sh$/, script('this script is a placeholder. The simulated internet has no downloads.', 1)],
 ];
+const IS_SCRIPT = /^get\.[^/]+\/$|\.sh$/;
 
 const MULTICAST = addressNumber('224.0.0.0');
 
@@ -59,14 +59,14 @@ export function answerFromOutside(question: AppRequest, protocol: string, port: 
   if (protocol === 'icmp') return { status: 0, headers: {}, body: '' };
   if (protocol !== 'tcp' || (port !== 80 && port !== 443)) return null;
   const isPage = question.path === '/' || question.path === '';
-  const download = DOWNLOADS.find(([url]) => url.test(`${question.host}${question.path || '/'}`))?.[1];
-  return {
-    status: isPage || download ? 200 : 404,
-    headers: { 'Content-Type': 'text/plain; charset=utf-8', Server: 'simulated' },
-    body:
-      download ??
-      (isPage
-        ? 'This is the simulated internet. It answers, and has nothing more to say.\n'
-        : 'swarmscope: this is not in the simulated internet.\n'),
-  };
+  const url = `${question.host}${question.path || '/'}`;
+  const headers = { 'Content-Type': 'text/plain; charset=utf-8', Server: 'simulated' };
+  const needless = NEEDLESS_DOWNLOADS.find(([pattern]) => pattern.test(url))?.[1];
+  if (needless) return { status: 200, headers, body: needless };
+  const answer = (status: number, body: string): AppResponse => ({ status, headers, body, fact: 'offline' });
+  if (IS_SCRIPT.test(url))
+    return answer(200, script('this script is a placeholder. The simulated internet has no downloads.', 1));
+  return isPage
+    ? answer(200, 'This is the simulated internet. It answers, and has nothing more to say.\n')
+    : answer(404, 'swarmscope: this is not in the simulated internet.\n');
 }

@@ -3,6 +3,7 @@
  * a closure is computed on demand. Its functions do not depend on `this`, so programs may destructure them.
  */
 
+import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
@@ -35,7 +36,13 @@ export interface ProcessesHost {
   readonly noOwnPages?: boolean | undefined;
   allocate(container: Container, bytes: number, isExec: boolean): boolean;
   architecture(): string;
-  written(container: Container, process: ProcessState, stream: 'stdout' | 'stderr', text: string): void;
+  written(
+    container: Container,
+    process: ProcessState,
+    stream: 'stdout' | 'stderr',
+    text: string,
+    fact?: CommandFact,
+  ): void;
   ended(container: Container, process: ProcessState, code: number): void;
 }
 
@@ -87,16 +94,17 @@ export class ProcessContext implements ProgramContext {
   }
 
   /** A TTY translates newline to carriage return and newline. */
-  readonly write: ProgramContext['write'] = (stream, text) =>
+  readonly write: ProgramContext['write'] = (stream, text, fact) =>
     this.services.host.written(
       this.container,
       this.process,
       stream,
       this.process.tty ? text.replace(/\r?\n/g, '\r\n') : text,
+      fact,
     );
 
-  readonly log: ProgramContext['log'] = (stream, line) =>
-    this.services.host.written(this.container, this.process, stream, `${line}\n`);
+  readonly log: ProgramContext['log'] = (stream, line, fact) =>
+    this.services.host.written(this.container, this.process, stream, `${line}\n`, fact);
 
   readonly writeAsMain: ProgramContext['writeAsMain'] = (stream, text) =>
     this.services.host.written(this.container, this.container.processes[0] ?? this.process, stream, text);

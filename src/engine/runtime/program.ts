@@ -4,6 +4,7 @@
  * check runs one.
  */
 
+import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { HostNetworkInfo } from '../../protocol/network-call.ts';
 import type { HeldData } from '../../protocol/snapshot.ts';
@@ -52,10 +53,10 @@ export interface ProgramContext {
   readonly tty: boolean;
   /** Stdin is open, so `input` may be called. */
   readonly stdin: boolean;
-  /** Writes text without adding a newline. */
-  write(stream: 'stdout' | 'stderr', text: string): void;
+  /** Writes text without adding a newline. A fact reaches the attached clients, and not the log. */
+  write(stream: 'stdout' | 'stderr', text: string, fact?: CommandFact): void;
   /** Writes a line. */
-  log(stream: 'stdout' | 'stderr', line: string): void;
+  log(stream: 'stdout' | 'stderr', line: string, fact?: CommandFact): void;
   /** Calls `timer(kind)` later, unless the program has ended. */
   schedule(delay: Micros, kind: string): void;
   /**

@@ -1,6 +1,7 @@
 /** The runtime's callbacks to its machine, and the results of its operations. */
 
 import type { ParseResult } from '../../lib/go-template/parse-result.ts';
+import type { CommandFact } from '../../protocol/command-report.ts';
 import type { StoreReader } from '../store/store.ts';
 import type { Container, HostFolder, Image, LogLine, Volume } from './container.ts';
 import type { FileTree } from './container-files.ts';
@@ -65,9 +66,9 @@ export interface RuntimeHost {
   /** Reports the result of the operation started with `token`. For an exec, the value is its exit code. */
   operationDone(token: string, result: RuntimeResult<number | null>): void;
   /** Reports raw output of a container's main process, which may be partial lines. */
-  wrote?(container: Container, stream: LogLine['stream'], text: string): void;
+  wrote?(container: Container, stream: LogLine['stream'], text: string, fact?: CommandFact): void;
   /** Reports output of the exec started with `token`. */
-  output(token: string, stream: LogLine['stream'], text: string): void;
+  output(token: string, stream: LogLine['stream'], text: string, fact?: CommandFact): void;
   /** A container's main process has ended. */
   containerExited(container: Container): void;
   /** A container's health has changed. */

@@ -10,6 +10,7 @@
 
 import type { ArchiveEntry } from '../../lib/archive.ts';
 import type { ParseResult } from '../../lib/go-template/parse-result.ts';
+import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { BindSourceState, NfsServer } from '../../protocol/host-files.ts';
 import { extended } from '../kernel/extended.ts';
@@ -157,7 +158,7 @@ export class Runtime {
       inference: host.inference,
       noOwnPages: host.noOwnPages,
       swarmStore: () => host.swarmStore?.() ?? null,
-      written: (container, process, stream, text) => this.written(container, process, stream, text),
+      written: (...output) => this.written(...output),
       ended: (container, process, code) => this.processEnded(container, process, code),
     });
     this.health = new HealthChecks(kernel, this.processes, {
@@ -785,13 +786,19 @@ export class Runtime {
     else this.host.operationDone(token, { ok: true, value: code });
   }
 
-  private written(container: Container, process: ProcessState, stream: LogLine['stream'], text: string): void {
+  private written(
+    container: Container,
+    process: ProcessState,
+    stream: LogLine['stream'],
+    text: string,
+    fact?: CommandFact,
+  ): void {
     if (process.token !== null) {
-      if (!process.token.startsWith(PROBE)) this.host.output(process.token, stream, text);
+      if (!process.token.startsWith(PROBE)) this.host.output(process.token, stream, text, fact);
       else if (container.probing) container.probing.output += text;
       return;
     }
-    this.host.wrote?.(container, stream, text);
+    this.host.wrote?.(container, stream, text, fact);
     for (const line of logText(container, stream, text, this.kernel.now)) this.host.logged(container, line);
   }
 

@@ -4,6 +4,7 @@
  * chose.
  */
 
+import type { CommandFact } from '../../protocol/command-report.ts';
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { DropDetail } from '../../protocol/hop-rules.ts';
 import type { TlsHello } from '../../protocol/network-call.ts';
@@ -40,6 +41,8 @@ export interface AppResponse {
   readonly body: string;
   /** The server's certificate chain as PEM, if it speaks TLS. */
   readonly certificate?: string;
+  /** The real server would answer differently. */
+  readonly fact?: CommandFact;
 }
 
 /** A connection target: a name or address, and a port (0 for ICMP). */

@@ -4,9 +4,11 @@
  * A command declares the options that it models. Any other is ignored with a note, and a use that cannot be modelled
  * succeeds with a note, so that no start-up script or health check fails for a gap in the simulator.
  */
+
 import { carriedList } from '../../engine/runtime/container.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { type OptionSpec, type ParsedOptions, parseOptions } from '../../lib/text/getopt.ts';
+import type { CommandFact } from '../../protocol/command-report.ts';
 
 export interface Output {
   code: number;
@@ -14,6 +16,7 @@ export interface Output {
   err: string;
   /** Lines that begin with `swarmscope:`. They bypass redirections, so that `2>/dev/null` cannot hide them. */
   notes?: string;
+  fact?: CommandFact;
   /** True if the command consumed its stdin. */
   readInput?: boolean;
   /** The files that `tail -f` goes on to watch. */
@@ -27,7 +30,7 @@ export const good = (out = ''): Output => ({ code: 0, out, err: '' });
 export const bad = (message: string, code = 1): Output => ({ code, out: '', err: `${message}\n` });
 
 export function skipped(what: string): Output {
-  return { ...good(), notes: `swarmscope: ${what} is not simulated, and is assumed to succeed.\n` };
+  return { ...good(), fact: 'skipped', notes: `swarmscope: ${what} is not simulated, and is assumed to succeed.\n` };
 }
 
 export function noteIgnored(context: ProgramContext, what: string): void {
@@ -63,6 +66,12 @@ export class Result implements Output {
   err = '';
   notes = '';
   readInput = false;
+  fact?: CommandFact;
+
+  skip(what: string): void {
+    this.notes += skipped(what).notes;
+    this.fact = 'skipped';
+  }
 
   fail(line: string): void {
     this.code = 1;

@@ -12,7 +12,7 @@ import { byteLength } from '../../lib/text/bytes.ts';
 import type { ParsedOptions } from '../../lib/text/getopt.ts';
 import { serverTraces } from '../catalogue/server-traces.ts';
 import { formatDate } from '../servers/http-server.ts';
-import { bad, type Command, declared, good, Result, skipped } from './command.ts';
+import { bad, type Command, declared, good, Result } from './command.ts';
 import { procMounts } from './mount-table.ts';
 
 /** Returns a file's text, including generated system files. */
@@ -330,7 +330,7 @@ function changing(changed: (text: string, node: FileNode) => Partial<FileNode> |
         const node = files.stat(path);
         const change = node && changed(text, node);
         const done = change && files.change(path, change);
-        if (mayExist(context, path)) result.notes += skipped(`${tool} of the unknown file ${path}`).notes;
+        if (mayExist(context, path)) result.skip(`${tool} of the unknown file ${path}`);
         else if (!node && !exists(context, path)) result.fail(`${tool}: ${path}: No such file or directory`);
         else if (node && !done) result.fail(`${tool}: invalid mode '${text}'`);
         else if (done && !done.ok) result.fail(`${tool}: ${path}: ${done.message}`);

@@ -56,6 +56,7 @@ function clientIo(
       context.config.env.map((entry) => [entry.split('=')[0]!, entry.slice(entry.indexOf('=') + 1)]),
     ),
     write: (stream, text) => write(context, state, stream, text),
+    report: (fact) => context.write('stdout', '', fact),
     ...(own.readsLines && {
       readLine: (text: string) => {
         if (context.tty) context.write('stdout', text);

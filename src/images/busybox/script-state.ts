@@ -92,9 +92,9 @@ export function current(state: ScriptState): SimpleCommand {
 }
 
 /** Ends a command that takes no time, and returns that duration. */
-export function give(context: ProgramContext, state: ScriptState, { code, out, err, notes }: Output): 0 {
+export function give(context: ProgramContext, state: ScriptState, { code, out, err, notes, fact }: Output): 0 {
   state.status = code;
-  if (notes) context.write('stderr', notes);
+  if (notes) context.write('stderr', notes, fact);
   if (out !== '') write(context, state, 'stdout', out);
   if (err !== '') write(context, state, 'stderr', err);
   return 0;

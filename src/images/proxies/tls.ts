@@ -37,10 +37,10 @@ export function shakeHands({ sockets }: ProgramContext, incoming: IncomingReques
 export function respond(
   context: ProgramContext,
   incoming: IncomingRequest,
-  { status, headers, body }: AppResponse,
+  { certificate: _, ...answer }: AppResponse,
   certificate: string | null,
 ): void {
-  const response = { status, headers, body, ...(certificate !== null && { certificate }) };
+  const response = { ...answer, ...(certificate !== null && { certificate }) };
   sendResponse(context, incoming, response);
 }
 

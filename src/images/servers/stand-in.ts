@@ -70,7 +70,7 @@ export const standIn: Program<StandInState> = {
     const message = reportFailure(context, round.calls[Number(index)]!, failure);
     const { repository } = imageParts(context);
     const text = `${message}\nThis is a stand-in: Swarmscope does not simulate ${repository}, which may not need this call.\n`;
-    sendResponse(context, round.incoming, served(context, repository, httpResponse(502, text)));
+    sendResponse(context, round.incoming, standInPage(context, 502, text));
   },
   signal: endsOnSignal,
 };
@@ -119,8 +119,11 @@ function responseTo(context: ProgramContext, { request, peer, port }: IncomingRe
     `This is a stand-in: Swarmscope does not simulate ${repository}.`,
     '',
   ];
-  return served(context, repository, httpResponse(200, lines.join('\n')));
+  return standInPage(context, 200, lines.join('\n'));
 }
+
+const standInPage = (context: ProgramContext, status: number, text: string): AppResponse =>
+  served(context, imageParts(context).repository, { ...httpResponse(status, text), fact: 'stand-in' });
 
 /** The HTTP ports of ZooKeeper, NATS and RabbitMQ. */
 const ADMIN_PORTS = new Set([8080, 8222, 15672, 15692]);

@@ -4,6 +4,7 @@
  * results arrive.
  */
 
+import type { CommandFact } from '../../protocol/command-report.ts';
 import type {
   CallFailure,
   CallRequest,
@@ -29,6 +30,8 @@ export interface ClientIo {
   readonly isTerminal: boolean;
   readonly env: Readonly<Record<string, string>>;
   write(stream: 'stdout' | 'stderr', text: string): void;
+  /** Tells the user's terminal a fact, whatever becomes of the output. */
+  report?(fact: CommandFact): void;
   /** Asks for the next line of an open standard input, which goes to `typed`. Only a terminal shows the prompt. */
   readLine?(prompt: string): void;
   readFile(path: string): string | null;
@@ -80,6 +83,7 @@ export function noteIgnored(io: ClientIo, what: string): void {
 
 /** Ends a use that is not simulated. It succeeds, so that a start-up script or a health check goes on. */
 export function skip(io: ClientIo, what: string): null {
+  io.report?.('skipped');
   return refuse(io, `swarmscope: ${what} is not simulated, and is assumed to succeed.`, 0);
 }
 

@@ -391,6 +391,7 @@ function answered(io: ClientIo, state: CurlState, token: string, result: Answer,
   }
   // A daemon's port accepts the connection and sends nothing.
   if (status === 0 && body === '') return transferFailed(io, state, 52, 'Empty reply from server');
+  if (result.response.fact) io.report?.(result.response.fact);
   if (settings.verbose) trace(io, state, result, isReused);
   const setCookie = headerOf(result.response.headers, 'set-cookie');
   if (state.cookies && setCookie) state.cookies = withSetCookie(state.cookies, cookieHost(state), setCookie);

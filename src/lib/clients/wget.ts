@@ -132,6 +132,7 @@ function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { 
         ? void refuse(io, 'ssl_client: SSL_connect: certificate verify failed', 1)
         : void refuse(io, `ERROR: The certificate of ‘${url.host}’ is not trusted.`, 5);
   }
+  if (response.fact) io.report?.(response.fact);
   if (isBusybox) say(io, state, `Connecting to ${url.authority} (${remote.address}:${remote.port})\n`);
   else {
     if (!isIpv4(url.host)) say(io, state, `Resolving ${url.host} (${url.host})... ${remote.address}\n`);

@@ -302,6 +302,7 @@ export class CommandRunner {
       api: route.client(name, api),
       network: route.network(name, network),
       clock: route.clock(name, clock),
+      report: (fact) => route.report?.(fact),
       startClient: (command, signal) =>
         route.startClient(command, signal, () => this.clientStart.wait(command, signal)),
       machines: cached(this.#routedMachines, route, () =>

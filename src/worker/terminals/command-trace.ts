@@ -1,12 +1,11 @@
 /** Collects what the last command of a lab sheet has left in its terminal, so that it can be judged. */
-import { downloadOf, variablesOf } from '../../course/sheets/running/lacks.ts';
+import { variablesOf } from '../../course/sheets/running/lacks.ts';
 import type { CommandTrace } from '../../protocol/sheet-trial.ts';
 import { Screen } from '../../shell/text/screen.ts';
 import type { HostTerminal } from './host-terminal.ts';
 import type { TerminalSessions } from './terminal-sessions.ts';
 
 const COLUMNS = 400;
-const DOWNLOAD_BEGINNING = 500;
 
 export function traceOf(terminals: TerminalSessions, terminal: HostTerminal, line: string): CommandTrace {
   const screen = new Screen(COLUMNS);
@@ -19,12 +18,11 @@ export function traceOf(terminals: TerminalSessions, terminal: HostTerminal, lin
       const values = Object.values(shells).map(({ variables }) => variables.find(([one]) => one === name)?.[1]);
       return { name, elsewhere: [...new Set(values.flatMap((value) => value || []))] };
     });
-  const download = downloadOf(line);
   return {
     lines: screen.lines().filter((one) => one.trim() !== ''),
     directory: own?.cwd ?? '',
     unset,
-    downloaded: (download && terminal.read(download.path)?.slice(0, DOWNLOAD_BEGINNING)) ?? '',
+    facts: [...terminal.facts],
     isUnsaved: terminal.isEditUnsaved,
   };
 }

@@ -2,12 +2,14 @@
  * The terminal of one host. It runs a shell session while the host has power. A power cut ends the session, and the next
  * one starts with the unfinished line.
  */
+
 import { t } from '@lingui/core/macro';
 import { isDestructive } from '../../cli/docker/destructive.ts';
 import { utf8Bytes } from '../../lib/base64.ts';
 import type { CancelSignal } from '../../protocol/api.ts';
+import type { CommandFact } from '../../protocol/command-report.ts';
 import { type CommandRunner, completers, type TypedCommand } from '../../sandbox/commands/command-runner.ts';
-import type { ShellRoute } from '../../sandbox/commands/shell-route.ts';
+import { reportingTo, type ShellRoute } from '../../sandbox/commands/shell-route.ts';
 import { whyNotWritable } from '../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import type { EditedText, FileSystem } from '../../shell/process.ts';
@@ -94,6 +96,9 @@ export class HostTerminal {
   #typedOutput = '';
   #typedEnd: CommandEnd | undefined;
   #isEditUnsaved = false;
+  /** The facts that the last command has reported. */
+  readonly facts = new Set<CommandFact>();
+  readonly #route: ShellRoute;
 
   constructor(
     host: string,
@@ -110,6 +115,7 @@ export class HostTerminal {
     this.#runner = runner;
     this.#write = write;
     this.#size = size;
+    this.#route = reportingTo((fact) => this.facts.add(fact), context.routeOf?.(host));
     if (context.hasPower(host)) this.#begin(saved);
     else this.#reportPowerOff();
   }
@@ -313,7 +319,7 @@ export class HostTerminal {
   }
 
   #begin(saved?: SavedShell): void {
-    const shell = this.#runner.createShell(this.host, undefined, this.#context.routeOf?.(this.host));
+    const shell = this.#runner.createShell(this.host, undefined, this.#route);
     if (!shell) throw new Error(`no host is named ${this.host}`);
     if (saved) restoreShell(shell, saved);
     shell.history.push(...this.#history);
@@ -335,6 +341,7 @@ export class HostTerminal {
       this.#awaited = this.#typed.splice(0, index + 1).at(-1);
       if (this.#awaited !== undefined) this.#typedOutput = '';
       this.#isEditUnsaved = false;
+      this.facts.clear();
       this.#context.onCommand?.(this.host, source);
     };
     this.#session.onDiscard = (commands) => {

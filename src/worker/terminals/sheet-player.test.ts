@@ -63,7 +63,7 @@ test.each([
   ['curl -L example.org/a.yml -o a.yml', /^fails .*no internet/],
   [
     '$ docker service create -d --name a nginx\n$ docker service ls\nID  NAME  MODE  REPLICAS\nab1  a  replicated  1/1',
-    /^needs-user No task of `a` is running/,
+    /^ran No task of `a` is running/,
   ],
   [
     '$ docker service create -d --name a nginx\n$ docker service ls\nID  NAME  MODE  REPLICAS\nab1  a  replicated  0/1',
@@ -74,7 +74,19 @@ test.each([
     /^needs-user No such container runs on this host/,
   ],
   ['docker stack services a', /^fails .*Nothing found/],
-  ['docker service create --name a -p 80:80 someone/app\ncurl localhost', /^needs-user .*stand-in/],
+  ['docker service create --name a -p 80:80 someone/app\ncurl localhost', /^ran .*stand-in/],
+  ['docker service create --name a -p 80:80 someone/app\ncurl -s localhost | head -n 1', /^ran .*stand-in/],
+  [
+    'docker service create --name a -p 80:80 someone/app\nssh node2 wget -q localhost -O a 2>/dev/null',
+    /^ran .*stand-in/,
+  ],
+  ['docker run -d --name app someone/app\nsleep 5\ndocker exec app wget -q -O /tmp/a localhost', /^ran .*stand-in/],
+  ['echo This is a stand-in for the simulated internet', /^works$/],
+  ['echo swarmscope: a is assumed to succeed', /^works/],
+  ['docker run alpine wget -q -O /tmp/a http://example.com/a.yml', /^fails .*no internet/],
+  ['docker run alpine apk add curl', /^works$/],
+  ['docker run alpine sha256sum -c a 2>/dev/null', /^fails .*not simulated/],
+  ['$ getent passwd >/dev/null 2>&1', /^fails .*not simulated/],
   ['curl example.com', /^fails .*no internet/],
   ['curl -fsSL https://get.docker.com -o get.sh', /^works/],
   ['docker run -d --name db1 nginx\ndocker run -d nginx\ndocker stop db1', /^works$/],
@@ -83,7 +95,7 @@ test.each([
   ['docker service create -d --name a --replicas 2 --restart-condition none alpine', /^works$/],
   ['docker service create -d --name a --mode replicated-job --replicas 3 alpine', /^works$/],
   ['docker service create --name web nginx\nfor s in wbe web; do docker service scale $s=2; done', /^fails .*wbe/],
-  ['curl -s localhost:81 | head', /^needs-user .*printed nothing/],
+  ['curl -s localhost:81 | head', /^ran .*printed nothing/],
   ['curl -s localhost:81 || true', /^works$/],
   ['sleep 1000', /^fails .*five minutes/],
   ['git clone https://example.com/a.git', /^fails .*needs the repository/],
@@ -91,7 +103,7 @@ test.each([
   ['ping -c 1 192.168.99.77 | tail -n 9', /^fails .*100% packet loss/],
   ['ping 192.168.99.77', /^fails .*100% packet loss/],
   ['docker run -d --name db postgres', /^fails The container `db` has exited/],
-  ['docker service rm a &', /^needs-user .*background/],
+  ['docker service rm a &', /^ran .*background/],
   [
     'docker service create --name a --update-failure-action rollback nginx\ndocker service update --image ngnix a',
     /^fails .*rolled back/,
@@ -129,6 +141,23 @@ test.each([
   expect((await play(blocks(`${text}\ngrep text web/a`), { folder })).verdicts).toEqual([
     expect.stringMatching(/^works/),
   ]);
+});
+
+test("a stand-in's answer is known behind a proxy, and only to the block that gets it", async () => {
+  const source = blocks(
+    'docker network create -d overlay n\ndocker service create --name app --network n someone/app',
+    "echo 'server { location / { proxy_pass http://app; } }' | docker config create c -",
+    'docker service create -p 80:80 --network n --config src=c,target=/etc/nginx/conf.d/default.conf nginx',
+    'curl -s localhost | wc -l',
+    'docker service ls',
+  );
+  expect((await play(source)).problems).toEqual([expect.stringMatching(/^ran A stand-in has answered `curl/)]);
+});
+
+test("Killercoda's assets are supplied from the scenario's own folder", async () => {
+  const files = { 'j/index.json': '{}', 'j/assets/a.txt': 'other', 'k/index.json': '{}', 'k/assets/a.txt': 'own' };
+  const more = { location: 'file:///k/step1/text.md', folder: { name: 'labs', files } };
+  expect((await play(blocks('grep own a.txt'), more)).verdicts).toEqual(['works']);
 });
 
 test('save-as is relative to the home directory', async () => {

@@ -25,6 +25,7 @@ export async function attachStreams(
   const { process, api } = context;
   const show = (chunk: ApiChunk): void => {
     if (!('stream' in chunk)) return;
+    if (chunk.fact) process.host.report?.(chunk.fact);
     (chunk.stream === 'stdout' || tty ? process.stdout : process.stderr).write(chunk.text);
   };
   const stream = await api.stream('POST', path, parts, show);

@@ -13,6 +13,9 @@ export interface Outcome extends Omit<PartVerdict, 'part' | 'cause'> {
 }
 
 export const WORKS: Outcome = { outcome: 'works', reason: '' };
+const WORST_FIRST = ['fails', 'needs-user', 'ran'] as const;
+
+const ran = (reason: string): Outcome => ({ outcome: 'ran', reason });
 
 export const code = (text: string, length = 360): string =>
   `\`${text.trim().slice(0, length).replaceAll('`', "'")}${text.trim().length > length ? '…' : ''}\``;
@@ -24,7 +27,7 @@ export function worstOf(outcomes: readonly Outcome[]): Outcome {
   if (problems.length === 0) return outcomes.find(({ reason }) => reason) ?? WORKS;
   const reason = [...new Set(problems.map((problem) => problem.reason))].slice(0, 3).join(' ');
   const { lack } = problems[0]!;
-  const outcome = problems.some((problem) => problem.outcome === 'fails') ? 'fails' : 'needs-user';
+  const outcome = WORST_FIRST.find((one) => problems.some((problem) => problem.outcome === one))!;
   return { outcome, reason, ...(lack && { lack }) };
 }
 
@@ -76,7 +79,6 @@ const SHOWS_ANSWER = /^curl [^>|]*\| ?(head|tail|cat|jq)\b[^>|]*$/;
 const TOLERATES_ERRORS = /\blogs\b|journalctl|\|\|/;
 const HTTP_ERROR =
   /\b(40[34] (Forbidden|Not Found|page not found)|50\d (Internal Server|Bad Gateway|Service |Gateway Time))/i;
-const PUBLIC_URL = /https?:\/\/[\w.-]+\.[a-z]{2,}\//;
 const LISTS = /^docker[ -](\w+ )?(ls|list|ps|services|images|logs)\b/;
 const SERVICE_ROW = /^ {0,8}\w{1,25} +([\w.-]+) +(?:(?:replicated|global) +)?(\d+)\/[1-9]/gm;
 const TABLE_HEAD = /^\s*([A-Z]{2,}|Name)( [A-Z]+)?\s{2,}[A-Z]/;
@@ -85,13 +87,12 @@ export const errorAmong = (lines: readonly string[]): string | undefined => line
 
 /** A command that has exited with 0, or that was meant to be stopped, `hasSucceeded`. It may still not have worked. */
 export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, printed: Printed): Outcome {
-  const { lines } = trace;
+  const { lines, facts } = trace;
   const command = commandCode(line);
   const flat = flatten(line);
   const download = downloadOf(line);
   const isOffline =
-    [...lines, trace.downloaded].some((one) => one.includes('simulated internet')) ||
-    (/^(curl|wget) /.test(flat) && PUBLIC_URL.test(flat) && lines.some((one) => one.includes('404'))) ||
+    facts.includes('offline') ||
     (download !== undefined &&
       lines.some((one) => /(not|unable to) resolve/.test(one)) &&
       /\.[a-z]+\//.test(download.url));
@@ -106,14 +107,10 @@ export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, 
     return isErrorShown(error, printed.text)
       ? { outcome: 'works', reason: t`It gets the error that the sheet shows.` }
       : failure(line, error, trace);
-  if (/[^&>]&$/.test(flat))
-    return {
-      outcome: 'needs-user',
-      reason: t`${command} runs in the background. See in the terminal whether it works.`,
-    };
+  if (/[^&>]&$/.test(flat)) return ran(t`${command} runs in the background. See in the terminal whether it works.`);
   if (lines.length === 0 && SHOWS_ANSWER.test(flat))
-    return { outcome: 'needs-user', reason: t`${command} has printed nothing, so the request may have failed.` };
-  if (trace.isUnsaved) return { outcome: 'needs-user', reason: t`${command} was closed without saving.` };
+    return ran(t`${command} has printed nothing, so the request may have failed.`);
+  if (trace.isUnsaved) return ran(t`${command} was closed without saving.`);
   const [joined, shown] = [lines.join('\n'), printed.text].map((text) => /joined a swarm as a (\w+)/.exec(text)?.[1]);
   if (printed.isOwn && joined && shown && joined !== shown)
     return {
@@ -126,27 +123,24 @@ export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, 
       reason: t`${command} lists nothing here, but the sheet shows rows.`,
       ...(/^docker (container )?(ps|ls)\b/.test(flat) && { lack: { kind: 'containers', name: '' } }),
     };
-  if (lines.some((one) => one.startsWith('This is a stand-in')))
-    return {
-      outcome: 'needs-user',
-      reason: t`A stand-in has answered ${command}. The real program would answer differently.`,
-    };
+  if (facts.includes('stand-in'))
+    return ran(t`A stand-in has answered ${command}. The real program would answer differently.`);
   const lagging = laggingService(lines, printed);
   if (lagging) {
     const service = code(lagging);
-    return {
-      outcome: 'needs-user',
-      reason: t`No task of ${service} is running, unlike in the sheet. If it is still starting, run this again.`,
-    };
+    return ran(t`No task of ${service} is running, unlike in the sheet. If it is still starting, run this again.`);
   }
-  const skipped = lines.find((one) => /^swarmscope: .*assumed to succeed/.test(one));
-  if (skipped) return { outcome: 'fails', reason: code(skipped) };
-  const note = lines.find((one) => one.startsWith('swarmscope: '));
-  return note ? { outcome: 'works', reason: code(note) } : WORKS;
+  const notes = lines.filter(isNote).map((note) => code(note));
+  if (facts.includes('skipped'))
+    return { outcome: 'fails', reason: notes.at(-1) ?? t`${command} uses something that is not simulated.` };
+  return { outcome: 'works', reason: notes[0] ?? '' };
 }
 
+/** The simulator marks its own remarks with this prefix, in every language. They are quoted, and not interpreted. */
+const isNote = (line: string): boolean => line.startsWith('swarmscope: ');
+
 function errorOf(lines: readonly string[]): string | undefined {
-  const error = lines.slice(-1).find((one) => one.startsWith('swarmscope:')) ?? errorAmong(lines);
+  const error = lines.slice(-1).find(isNote) ?? errorAmong(lines);
   if (error === undefined) return lines.findLast((one) => !/^(Usage:|Run '|See ')/.test(one));
   return error.endsWith(':') ? `${error} ${lines[lines.indexOf(error) + 1]?.trim() ?? ''}` : error;
 }

@@ -175,7 +175,7 @@ function finish(context: ProgramContext, visit: Visit, response: AppResponse): v
       .filter((word) => !word.startsWith('escape='))
       .join('') ?? COMBINED;
   if (file !== 'off') context.log('stdout', expand(context, visit, line, '-'));
-  respond(context, visit.incoming, { status, headers, body: response.body }, visit.certificate);
+  respond(context, visit.incoming, { ...response, status, headers }, visit.certificate);
 }
 
 function logError(context: ProgramContext, visit: Visit, text: string, more = ''): void {

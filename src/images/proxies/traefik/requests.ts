@@ -196,5 +196,5 @@ function finish(
       'stdout',
       `${peer.address} - - [${logDate(context.now)}] "${request.method} ${request.path} HTTP/1.1" ${status} ${body.length} "-" "-" ${proxy.requests} "${router}" "${url}"`,
     );
-  respond(context, incoming, { status, headers, body }, certificate);
+  respond(context, incoming, { ...response, headers }, certificate);
 }

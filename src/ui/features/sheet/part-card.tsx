@@ -7,6 +7,7 @@ import { Button } from '../../components/button.tsx';
 import { CommandBlock } from '../../components/command-block.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { well } from '../../components/surfaces.ts';
+import { statusOf } from '../../player/sheet/part-state.ts';
 import { correctPart, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { PartEditor } from './part-editor.tsx';
@@ -55,9 +56,9 @@ function ActiveCard({ part, onEdit }: { part: Part; onEdit(): void }): JSX.Eleme
   const pieces = usePieces(part.text, host);
   const isRunning = useSheet(({ runs }) => runs[id]?.is === 'running') && !isFile;
   const end = useEnd(id);
-  const isOver = end?.failure === '' && end.next === undefined;
+  const status = statusOf(end);
   const trouble = useTrouble(part, end);
-  const isDone = isOver && !end.isSkipped && !end.isUnsure && !trouble.reason;
+  const isDone = status === 'done' && !trouble.reason;
   const [editedKey, setEditedKey] = useState<string | null>(null);
   const values = valuesIn(pieces);
   const edited = values.find(({ key }) => key === editedKey);
@@ -83,9 +84,10 @@ function ActiveCard({ part, onEdit }: { part: Part; onEdit(): void }): JSX.Eleme
           <span className="truncate">{t`on ${host}`}</span>
         </Menu>
         {isDone && <Check role="img" aria-label={t`Done`} size={16} className="flex-none text-good" />}
+        {status === 'ran' && <span className="flex-none text-t2">{t`Ran`}</span>}
         <EditButton onClick={onEdit} />
         <Button
-          variant={isOver || isRunning ? 'default' : 'inviting'}
+          variant={status !== 'open' || isRunning ? 'default' : 'inviting'}
           icon={isRunning ? Square : isFile ? Save : Play}
           className="h-7! min-w-19"
           // The second click of a double click would stop the command, or run it again.

@@ -6,7 +6,8 @@ import { commandCode } from '../../../course/sheets/running/outcomes.ts';
 import type { Part } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
 import { WithCode } from '../../components/with-code.tsx';
-import { notePart, type PartEnd, useSheet } from '../../player/sheet/sheet-store.ts';
+import type { PartEnd } from '../../player/sheet/part-state.ts';
+import { changePart, useSheet } from '../../player/sheet/sheet-store.ts';
 import { isUndone, useCluster } from '../../state/cluster-store.ts';
 import { FileRemedies } from './file-remedies.tsx';
 import { usePieces, valuesIn } from './pieces.ts';
@@ -43,7 +44,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
       <ValueForm
         key={asked.key}
         piece={asked}
-        onClose={() => notePart('runs', id, undefined)}
+        onClose={() => changePart(id, { is: 'abandoned' })}
         onSet={() => void runPart(part, run.next)}
         onSkip={() => skipCommand(part, run.next)}
       >
@@ -115,7 +116,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
           part={part}
           lack={verdict.lack}
           directory=""
-          onSupplied={() => notePart('verdicts', id, undefined)}
+          onSupplied={() => changePart(id, { is: 'tried', verdict: undefined })}
         />
       )}
     </div>

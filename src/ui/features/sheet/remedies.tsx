@@ -15,7 +15,8 @@ import { isLaptop } from '../../../protocol/start.ts';
 import { carryOut } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { WithCode } from '../../components/with-code.tsx';
-import { correctPart, notePart, type PartEnd, setValue, useSheet } from '../../player/sheet/sheet-store.ts';
+import { type PartEnd, statusOf } from '../../player/sheet/part-state.ts';
+import { changePart, correctPart, setValue, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { FileRemedies, WRAPS } from './file-remedies.tsx';
 import { usePieces, type Value, valuesIn } from './pieces.ts';
@@ -61,7 +62,7 @@ export function Remedies({ part, end, onEdit }: { part: Part; end: PartEnd; onEd
     ({ snapshot }) =>
       lack?.kind === 'outsider' && isInit(command) && snapshot?.machines.some(({ role }) => role === 'manager'),
   );
-  const awaitRun = (): void => notePart('ends', part.id, { ...end, failure: '', lack: undefined });
+  const awaitRun = (): void => changePart(part.id, { is: 'remedied' });
   const retry = (): void => void runPart(part, next);
   return (
     <div className="flex flex-wrap items-center gap-1.5 text-small">
@@ -161,13 +162,9 @@ function Cause({ part, command, lack }: Omit<FailedCommand, 'lack'> & { lack: La
         parts.findIndex(({ id }) => id === part.id),
       ),
     );
-    const isOpen = ({ id, kind }: Part, end = ends[id]): boolean =>
-      kind !== 'output' && (end?.failure !== '' || end.next !== undefined || end.isSkipped === true);
-    return causeOf(
-      command,
-      lack,
-      above.filter((one) => isOpen(one)),
-    )?.id;
+    const isUnmet = ({ id, kind }: Part): boolean =>
+      kind !== 'output' && ['open', 'skipped'].includes(statusOf(ends[id]));
+    return causeOf(command, lack, above.filter(isUnmet))?.id;
   });
   if (!cause) return null;
   return (

@@ -12,7 +12,8 @@ import type { Part, SheetDocument } from '../../../course/sheets/sheet.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { catchUp, failureOf, latestSnapshot, runInTerminal } from '../../player/play/lesson-moves.ts';
-import { notePart, type PartEnd, type PartRun, setValue, supersede, useSheet } from '../../player/sheet/sheet-store.ts';
+import type { PartEnd, PartRun } from '../../player/sheet/part-state.ts';
+import { changePart, setValue, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { isUndone, useCluster } from '../../state/cluster-store.ts';
@@ -55,14 +56,13 @@ export async function runPart(
 export function skipCommand(part: Part, index: number): void {
   const { serial } = useCluster.getState().actions;
   const next = index + 1 < stepsOf(part).length ? index + 1 : undefined;
-  notePart('runs', part.id, undefined);
-  notePart('ends', part.id, { failure: '', serial, isSkipped: true, next, deployed: endOf(part.id)?.deployed ?? [] });
+  changePart(part.id, { is: 'skipped', end: { serial, next, deployed: endOf(part.id)?.deployed ?? [] } });
   if (next !== undefined) void runPart(part, next);
 }
 
 /** The part's remaining commands wait for the next Run. */
 export function stopPart({ id, host }: Part): void {
-  notePart('runs', id, undefined);
+  changePart(id, { is: 'abandoned' });
   send({ type: 'terminal-interrupt', host });
 }
 
@@ -86,10 +86,9 @@ class PartRunner {
     this.#steps = stepsOf(part);
     this.#whenBlocked = whenBlocked;
     this.#earlier = endOf(part.id);
-    const { isSkipped, isUnsure, deployed } = (from > 0 && this.#earlier) || {};
-    Object.assign(this.#sofar, { isSkipped, isUnsure, deployed });
-    notePart('runs', part.id, this.#run);
-    notePart('ends', part.id, undefined);
+    const { note, isSkipped, isUnsure, deployed } = (from > 0 && this.#earlier) || {};
+    Object.assign(this.#sofar, { note, isSkipped, isUnsure, deployed });
+    changePart(part.id, { is: 'started', run: this.#run });
   }
 
   /** A run that the user has stopped still says how far it got, unless another has begun or time has jumped. */
@@ -106,17 +105,14 @@ class PartRunner {
   end(ending: Ending, question?: PartRun): void {
     const { id } = this.#part;
     const { serial } = useCluster.getState().actions;
-    const isCurrent = this.#isCurrent;
-    if (isCurrent)
-      notePart('ends', id, {
-        ...this.#sofar,
-        ...ending,
-        serial,
-      });
-    if (isCurrent && ending.failure) useSheet.setState({ goal: { part: id, hasFailed: true } });
+    if (!this.#isCurrent) {
+      if (useSheet.getState().runs[id] === this.#run) changePart(id, { is: 'abandoned' });
+      return;
+    }
+    changePart(id, { is: 'ended', end: { ...this.#sofar, ...ending, serial }, question });
+    if (ending.failure) useSheet.setState({ goal: { part: id, hasFailed: true } });
     // On a phone, the terminal has taken the sheet's place.
-    if (isCurrent && (ending.failure || question) && isPhoneNow()) expandPanel('lesson');
-    if (useSheet.getState().runs[id] === this.#run) notePart('runs', id, isCurrent ? question : undefined);
+    if ((ending.failure || question) && isPhoneNow()) expandPanel('lesson');
   }
 
   #pause(question?: PartRun): void {
@@ -181,20 +177,25 @@ class PartRunner {
 
   /** The running program gets the lines, so how they end is not known. */
   #typeTheRest(): void {
-    const { id, host } = this.#part;
+    const { host } = this.#part;
     showTerminal(host);
     for (const step of this.#steps.slice(this.next)) {
       const text = filledText(piecesOf(step, host, useCluster.getState().snapshot)) ?? step;
       sendInput(host, `${text.replaceAll('\n', '\r')}\r`);
     }
-    notePart('runs', id, undefined);
+    this.end({
+      failure: '',
+      isUnsure: true,
+      note: t`Its lines went to the running program. See in the terminal whether they worked.`,
+    });
   }
 
   /** Resolves to how the part ends with this command, unless it goes on. */
   async #runCommand(text: string, before: Snapshot): Promise<Ending | undefined> {
     const { host } = this.#part;
     const { next } = this;
-    supersede(deployedBy(text, before, before));
+    const ids = deployedBy(text, before, before);
+    for (const id of Object.keys(useSheet.getState().ends)) changePart(id, { is: 'superseded', ids });
     const stopListening = onCommandNeedsTime(() => setPlaying(true), this.#signal);
     const status = await runInTerminal(host, text).finally(catchUp).finally(stopListening);
     if (!this.#isCurrent) return { failure: '', next };

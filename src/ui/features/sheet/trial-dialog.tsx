@@ -7,7 +7,7 @@ import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import { Failure } from '../../player/controls/file-controls.tsx';
-import { notePart, type SheetState, useSheet } from '../../player/sheet/sheet-store.ts';
+import { changePart, type SheetState, useSheet } from '../../player/sheet/sheet-store.ts';
 import { call, onMessage } from '../../state/worker-client.ts';
 import { openSetup } from './setup-dialog.tsx';
 
@@ -21,6 +21,7 @@ const MOST_BUTTONLESS = 50;
 
 const OUTCOMES: Record<PartVerdict['outcome'], string> = {
   works: t`Works`,
+  ran: t`Ran`,
   fails: t`Fails`,
   'needs-user': t`Needs you`,
 };
@@ -131,7 +132,7 @@ function useTrial(document: SheetDocument): { failure?: string } | null {
     useSheet.setState({ verdicts: {} });
     onMessage(
       'sheet-verdict',
-      ({ run: of, verdict }) => isAwaited && of === run && notePart('verdicts', verdict.part, verdict),
+      ({ run: of, verdict }) => isAwaited && of === run && changePart(verdict.part, { is: 'tried', verdict }),
     );
     call({ call: 'try-sheet', run, document }).then(
       ({ isComplete }) =>

@@ -1,10 +1,12 @@
 /** Says what is wrong with the services and containers that a part has deployed. */
+
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { exists, troubleAmong } from '../../../course/sheets/running/aftermath.ts';
 import type { Part } from '../../../course/sheets/sheet.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
-import { notePart, type PartEnd, useSheet } from '../../player/sheet/sheet-store.ts';
+import type { PartEnd } from '../../player/sheet/part-state.ts';
+import { changePart, useSheet } from '../../player/sheet/sheet-store.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 
 export type ShownTrouble = { id: string; reason: string; advice?: string | undefined } & Partial<Lack>;
@@ -25,7 +27,7 @@ export function useTrouble({ id, text }: Part, end: PartEnd | undefined): ShownT
   useEffect(() => {
     if (isPast(useCluster.getState())) return;
     if (!end || end !== useSheet.getState().ends[id] || shown.reason === (earlier?.reason ?? '')) return;
-    notePart('ends', id, { ...end, trouble: shown.reason ? { id: shown.id, reason: shown.reason } : undefined });
+    changePart(id, { is: 'observed', trouble: shown.reason ? { id: shown.id, reason: shown.reason } : undefined });
   }, [id, end, shown, earlier]);
   return shown;
 }

@@ -4,41 +4,12 @@ import { create } from 'zustand';
 import { commandsOf } from '../../../course/sheets/commands.ts';
 import { readSheet } from '../../../course/sheets/read-sheet.ts';
 import type { Part, Sheet, SheetDocument } from '../../../course/sheets/sheet.ts';
-import type { Lack, PartVerdict } from '../../../protocol/sheet-trial.ts';
+import type { PartVerdict } from '../../../protocol/sheet-trial.ts';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
+import { type PartEnd, type PartEvent, type PartRun, reducePart } from './part-state.ts';
 import type { SavedSheet } from './saved-sheet.ts';
-
-export interface PartEnd {
-  /** With code in backticks. Empty unless a command has failed. */
-  failure: string;
-  /** The index of the command at which Run continues. Absent once the part has reached its end. */
-  next?: number | undefined;
-  /** The missing thing that made the command fail, and the directory in which it ran. */
-  lack?: Lack | undefined;
-  directory?: string;
-  /** A remark of the simulator on a command that worked. */
-  note?: string;
-  /** The user has skipped one of its commands. */
-  isSkipped?: true;
-  /** It is not known how one of its commands has ended. */
-  isUnsure?: true;
-  /** The ids of the services and containers that it has created or changed, and no later command has. */
-  deployed?: readonly string[];
-  /** Why one of them did not start, when that was last seen. It stands once that one is gone or has been changed. */
-  trouble?: { id: string; reason: string } | undefined;
-  /** That of `UndoState`, so that Undo takes the mark back too. */
-  serial: number;
-}
-
-export type PartRun =
-  | { is: 'running' }
-  /** The terminal is still running `command`. `next` counts the part's commands that have ended. */
-  | { is: 'blocked'; command: string; next: number }
-  /** Saving would replace a text that is not the sheet's. */
-  | { is: 'overwriting' }
-  | { is: 'asking'; key: string; next: number };
 
 export interface Open {
   saved: SavedSheet;
@@ -49,7 +20,7 @@ export interface SheetState {
   open: Open | null;
   /** What the panel is to scroll to. */
   goal: { block: number } | { part: string; hasFailed?: true } | null;
-  /** These are by the id of their part. */
+  /** These are by the id of their part, and `changePart` changes their rows. */
   ends: Readonly<Record<string, PartEnd | undefined>>;
   runs: Readonly<Record<string, PartRun | undefined>>;
   verdicts: Readonly<Record<string, PartVerdict | undefined>>;
@@ -95,11 +66,8 @@ export function correctPart(id: string, change: SheetDocument['corrections'][str
   changeDocument(({ corrections: { [id]: before, ...others } }) => ({
     corrections: change ? { ...others, [id]: { ...before, ...change } } : others,
   }));
-  for (const table of ['ends', 'runs', 'verdicts'] as const) notePart(table, id, undefined);
-  // The commands that have run need not run again, unless they have changed.
   const done = (part?: Part): string => JSON.stringify([part?.host, commandsOf(part?.text ?? '').slice(0, end?.next)]);
-  if (end?.next && done(old) === done(partNow()))
-    notePart('ends', id, { failure: '', serial: end.serial, next: end.next, deployed: end.deployed ?? [] });
+  changePart(id, { is: 'corrected', keepsProgress: done(old) === done(partNow()) });
 }
 
 /** Adds files to the sheet's folder. The folder keeps its name unless another is given. */
@@ -114,19 +82,13 @@ export function setValue(key: string, value: string): void {
   changeDocument(({ values: { [key]: _, ...others } }) => ({ values: value ? { ...others, [key]: value } : others }));
 }
 
-export function notePart<Table extends 'ends' | 'runs' | 'verdicts'>(
-  table: Table,
-  id: string,
-  row: SheetState[Table][string],
-): void {
-  useSheet.setState((state) => ({ [table]: { ...state[table], [id]: row } }));
-}
-
-/** Removes these services from the earlier parts, so that a later command's failure does not cost them their ticks. */
-export function supersede(ids: readonly string[]): void {
-  for (const [id, end] of Object.entries(useSheet.getState().ends))
-    if (end?.deployed?.some((one) => ids.includes(one)))
-      notePart('ends', id, { ...end, deployed: end.deployed.filter((one) => !ids.includes(one)) });
+export function changePart(id: string, event: PartEvent): void {
+  const { ends, runs, verdicts } = useSheet.getState();
+  const { end, run, verdict } = reducePart({ end: ends[id], run: runs[id], verdict: verdicts[id] }, event);
+  const put = <Row>(rows: Readonly<Record<string, Row>>, row: Row): typeof rows =>
+    rows[id] === row ? rows : { ...rows, [id]: row };
+  if (end !== ends[id] || run !== runs[id] || verdict !== verdicts[id])
+    useSheet.setState({ ends: put(ends, end), runs: put(runs, run), verdicts: put(verdicts, verdict) });
 }
 
 useSheet.subscribe((state, before) => {

@@ -1,0 +1,87 @@
+/** The state of one part of a lab sheet, and all the ways in which it changes. */
+import type { Lack, PartVerdict } from '../../../protocol/sheet-trial.ts';
+
+export interface PartEnd {
+  /** With code in backticks. Empty unless a command has failed. */
+  failure: string;
+  /** The index of the command at which Run continues. Absent once the part has reached its end. */
+  next?: number | undefined;
+  /** The missing thing that made the command fail, and the directory in which it ran. */
+  lack?: Lack | undefined;
+  directory?: string;
+  /** A remark of the simulator on a command that has not failed. */
+  note?: string;
+  /** The user has skipped one of its commands. */
+  isSkipped?: true;
+  /** It is not known how one of its commands has ended. */
+  isUnsure?: true;
+  /** The ids of the services and containers that it has created or changed, and no later command has. */
+  deployed?: readonly string[];
+  /** Why one of them did not start, when that was last seen. It stands once that one is gone or has been changed. */
+  trouble?: { id: string; reason: string } | undefined;
+  /** That of `UndoState`, so that Undo takes the mark back too. */
+  serial: number;
+}
+
+export type PartRun =
+  | { is: 'running' }
+  /** The terminal is still running `command`. `next` counts the part's commands that have ended. */
+  | { is: 'blocked'; command: string; next: number }
+  /** Saving would replace a text that is not the sheet's. */
+  | { is: 'overwriting' }
+  | { is: 'asking'; key: string; next: number };
+
+export interface PartState {
+  /** Only this is saved. */
+  end?: PartEnd | undefined;
+  run?: PartRun | undefined;
+  verdict?: PartVerdict | undefined;
+}
+
+export type PartEvent =
+  | { is: 'started'; run: PartRun }
+  /** `question` is what the run waits for. A run that the user has stopped asks none. */
+  | { is: 'ended'; end: PartEnd; question?: PartRun | undefined }
+  | { is: 'abandoned' }
+  | { is: 'skipped'; end: Pick<PartEnd, 'serial' | 'next' | 'deployed'> }
+  /** The user has supplied what the failed command lacked, and Run tries it again. */
+  | { is: 'remedied' }
+  /** The commands that have run need not run again, unless they have changed. */
+  | { is: 'corrected'; keepsProgress: boolean }
+  /** A later command changes these services, and its failure must not cost this part its tick. */
+  | { is: 'superseded'; ids: readonly string[] }
+  | { is: 'observed'; trouble: PartEnd['trouble'] }
+  | { is: 'tried'; verdict: PartVerdict | undefined };
+
+export function reducePart(state: PartState, event: PartEvent): PartState {
+  const { end, run } = state;
+  const amend = (change: Partial<PartEnd>): PartState => ({ ...state, end: end && { ...end, ...change } });
+  switch (event.is) {
+    case 'started':
+      return { ...state, end: undefined, run: event.run };
+    case 'ended':
+      return { ...state, end: event.end, run: run && event.question };
+    case 'abandoned':
+      return { ...state, run: undefined };
+    case 'skipped':
+      return { ...state, end: { ...event.end, failure: '', isSkipped: true }, run: undefined };
+    case 'remedied':
+      return amend({ failure: '', lack: undefined });
+    case 'corrected':
+      return event.keepsProgress && end?.next ? { end: { ...end, failure: '', lack: undefined } } : {};
+    case 'superseded':
+      return end?.deployed?.some((id) => event.ids.includes(id))
+        ? amend({ deployed: end.deployed.filter((id) => !event.ids.includes(id)) })
+        : state;
+    case 'observed':
+      return amend({ trouble: event.trouble });
+    case 'tried':
+      return { ...state, verdict: event.verdict };
+  }
+}
+
+/** An `open` part has not reached its end. Only a `done` one gets a tick. */
+export function statusOf(end: PartEnd | undefined): 'open' | 'skipped' | 'ran' | 'done' {
+  if (end?.failure !== '' || end.next !== undefined) return 'open';
+  return end.isSkipped ? 'skipped' : end.isUnsure ? 'ran' : 'done';
+}
