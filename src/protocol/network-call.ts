@@ -9,6 +9,9 @@ import type { CommandFact } from './command-report.ts';
 import type { Firewall } from './firewall.ts';
 import type { RushHour } from './rush-hour.ts';
 
+/** The network clients report these too. */
+export type { CommandFact };
+
 /** The first message on a connection. With `text`, `body` holds the message of a protocol other than HTTP. */
 export interface CallRequest {
   protocol: 'http' | 'text';

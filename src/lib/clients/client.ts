@@ -4,11 +4,11 @@
  * results arrive.
  */
 
-import type { CommandFact } from '../../protocol/command-report.ts';
 import type {
   CallFailure,
   CallRequest,
   CallResult,
+  CommandFact,
   ConnectCall,
   HostNetworkInfo,
   LookUpResult,
