@@ -268,6 +268,17 @@ test('a block that a stand-in answers has only run @long', async ({ swarm, page 
   await expect(ticks(page)).toHaveCount(1);
 });
 
+test('a block that is typed into a running program has only run @long', async ({ swarm, page }) => {
+  await openLinked(swarm, lab('docker run -it alpine sh', 'docker node ls'));
+  const [reader, typed] = await cards(page).all();
+  await button(reader, 'Run').click();
+  await expect(page.locator('.xterm-rows:visible')).toContainText('alpine sh');
+  await button(typed, 'Run').click();
+  await button(typed, 'Type into it').click();
+  await expect(typed.getByText('Ran', { exact: true })).toBeVisible();
+  await expect(ticks(page)).toBeHidden();
+});
+
 test('an editor earns its tick only by saving @long', async ({ swarm, page }) => {
   await openLinked(swarm, lab('nano notes.txt'));
   const editor = page.locator('.cm-content');
