@@ -5,8 +5,12 @@
  */
 
 import type { ApiReply } from './api.ts';
+import type { CommandFact } from './command-report.ts';
 import type { Firewall } from './firewall.ts';
 import type { RushHour } from './rush-hour.ts';
+
+/** The network clients report these too. */
+export type { CommandFact };
 
 /** The first message on a connection. With `text`, `body` holds the message of a protocol other than HTTP. */
 export interface CallRequest {
@@ -112,6 +116,8 @@ export interface CallAnswer {
   body: string;
   /** The server's certificate chain as PEM, if it speaks TLS. */
   certificate?: string;
+  /** The real server would answer differently. */
+  fact?: CommandFact;
 }
 
 export interface CallEnd {
