@@ -99,9 +99,13 @@ function DnsRecords({ snapshot, subject }: Props): JSX.Element | null {
   );
 }
 
-export function ClientCard({ subject: { route, drawn }, tells }: Pick<CardProps, 'subject' | 'tells'>): JSX.Element {
+export function ClientCard({
+  subject: { route, drawn, ports },
+  tells,
+}: Pick<CardProps, 'subject' | 'tells'>): JSX.Element | null {
   const isLow = tells === 'outcome';
   const isSender = drawn?.story.exchanges[0]?.caller.is === 'client';
+  if (!isSender && ports.length === 0) return null;
   const flow = drawn?.story.exchanges[0]?.flow ?? route?.flow;
   return (
     <div

@@ -1,15 +1,16 @@
 /** Divides a request that is not followed into the steps of one that is, so that both are drawn alike. */
 import { containerName } from '../../../diagnosis/requests/names.ts';
 import { requestSteps } from '../../../diagnosis/requests/request-steps.ts';
-import type { Route } from '../../../diagnosis/requests/route.ts';
+import type { Route, Via } from '../../../diagnosis/requests/route.ts';
 import type { FlowOrigin } from '../../../protocol/network-view.ts';
 import type { Exchange, Place } from '../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../state/followed.ts';
+import { machineNamed } from '../../state/rows.ts';
 import { dropIn } from '../canvas/request/step-labels.ts';
 
 /** Returns the request at its recap. */
-export function restingRequest(snapshot: Snapshot, { flow, status }: Route): Followed {
+export function restingRequest(snapshot: Snapshot, { flow, status, via }: Route): Followed {
   // A connection that has carried several requests is drawn by its first packet.
   const delivered = flow.hops.findIndex(({ way, result }) => way === 'out' && result === 'delivered');
   const hops = flow.hops.filter(({ way }, index) => delivered < 0 || index <= delivered || way === 'back');
@@ -17,7 +18,7 @@ export function restingRequest(snapshot: Snapshot, { flow, status }: Route): Fol
   const exchange: Exchange = {
     kind: 'request',
     cause: null,
-    caller: callerOf(snapshot, flow.origin),
+    caller: callerOf(snapshot, flow.origin, via),
     server: null,
     request: '',
     flow: { ...flow, hops: hops.map((hop) => ({ ...hop, order: hop.step })) },
@@ -34,11 +35,14 @@ export function restingRequest(snapshot: Snapshot, { flow, status }: Route): Fol
   return followedAt(story, steps.length - 1);
 }
 
-function callerOf(snapshot: Snapshot, origin: FlowOrigin): Place {
+function callerOf(snapshot: Snapshot, origin: FlowOrigin, via: Via): Place {
   if (origin.kind === 'outside') return { is: 'client' };
   if (origin.kind === 'host') return { is: 'node', machine: origin.machine };
   const { machine, container } = origin;
   const task = snapshot.tasks.find(({ containerId }) => containerId === container);
+  const isRemoved = !task && !machineNamed(snapshot, machine)?.containers.some(({ id }) => id === container);
+  // After `docker run --rm`, only an id is left of the caller. A published port saw its node's address anyway.
+  if (isRemoved && via !== 'vip' && via !== 'direct') return { is: 'node', machine };
   return {
     is: 'container',
     ref: task ? `task:${task.id}` : `container:${container}`,
