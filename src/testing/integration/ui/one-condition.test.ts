@@ -95,3 +95,10 @@ test('Services counts the running containers that are drawn, even if the last ma
   const drawn = modelOf(snapshot).nodes.flatMap(({ tiles }) => tiles.filter(({ look }) => look === 'running'));
   expect(statusIn(snapshot, named(snapshot.services, 'web')).count).toBe(drawn.length);
 });
+
+test('the tasks of a service that has been removed are not taken for a new version', async () => {
+  const snapshot = await play('first-swarm', 'node1: docker service rm web; 0.01');
+  const tiles = modelOf(snapshot).nodes.flatMap((node) => node.tiles);
+  expect(tiles).not.toEqual([]);
+  expect(tiles.filter(({ version }) => version !== undefined)).toEqual([]);
+});

@@ -14,6 +14,7 @@ import { timeText } from '../../narration/time-text.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { isLessonFigure } from '../../state/is-lesson-figure.ts';
+import { usePendingTerms } from '../../state/pending-terms.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import type { PublishedPort } from '../canvas/request/published-ports.ts';
 import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
@@ -43,6 +44,7 @@ export function Controls(props: Props): JSX.Element {
   const { stage } = props;
   const isPhone = useIsPhone();
   const depth = useNetworkView((state) => state.depth);
+  const knowsVxlan = usePendingTerms(({ terms }) => !terms.includes('vxlan'));
   const isInLane = depth === 'route' && stage.width >= ROW.fits && stage.picture.width >= stage.picture.height;
   return (
     <div
@@ -56,7 +58,7 @@ export function Controls(props: Props): JSX.Element {
         controls="network-depth"
         tabs={[
           { id: 'route', label: t`Client, node, task` },
-          { id: 'steps', label: t`VIP, DNS, VXLAN` },
+          { id: 'steps', label: knowsVxlan ? t`VIP, DNS, VXLAN` : t`Packet details` },
           { id: 'hops', label: t`Hop table` },
         ]}
         active={depth}

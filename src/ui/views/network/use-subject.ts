@@ -16,8 +16,9 @@ export function useSubject(snapshot: Snapshot, services: readonly ServiceView[],
   const selection = useCluster((state) => state.selection);
   const sample = useSample(snapshot, isStudied);
   const failure = useUnreadFailure(shownFlow(snapshot.network, selection, picked) !== null);
+  const isFlowing = useCluster((state) => state.snapshot?.network?.loads.some(({ running }) => running));
   // Without the sidebar that explains it, the background traffic waits while the caption tells of something else.
-  const hasBackground = hasSidebar || isStudied || !snapshot.story || picked !== null;
+  const hasBackground = isStudied || picked !== null || (isFlowing && (hasSidebar || !snapshot.story));
   return subjectOf(snapshot, {
     followed: useShownStep(),
     selection,

@@ -54,7 +54,7 @@ export function tilesByMachine(
         (task) =>
           !isWantedDown(task) || (!hasEnded(task.state) && nodeWithId(snapshot, task.nodeId)?.state === 'ready'),
       )
-      .filter((task) => task.image !== serviceWithId(snapshot, task.serviceId)?.image)
+      .filter((task) => task.image !== (serviceWithId(snapshot, task.serviceId) ?? task).image)
       .map(({ serviceId }) => serviceId),
   );
   const updated = justUpdated(snapshot);
