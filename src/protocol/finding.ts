@@ -202,11 +202,13 @@ export type Obstacle =
   | { is: 'tasks'; service: string };
 
 /** The change that ends an overload. `spread` replaces the tasks, so that they use all nodes. `limit` is in cores. */
-export type Relief =
+export type ServiceRelief =
   | { is: 'scale'; replicas: number }
   | { is: 'limit'; limit: number; replicas?: number }
-  | { is: 'spread'; replicas?: number }
-  | { is: 'nodes'; count: number };
+  | { is: 'spread'; replicas?: number };
+
+/** `next` is the change with which the service uses the new nodes. Absent: it does so by itself. */
+export type Relief = ServiceRelief | { is: 'nodes'; count: number; next?: ServiceRelief };
 
 export interface OverloadFigures {
   /** Requests or items a second. With `isLocal`, both are those of its tasks on `node`, and the service has enough in all. */
@@ -655,6 +657,8 @@ export interface FindingFigures {
   'check-needs-own-name': { name: string };
   'env-not-read': { variables: readonly string[] };
   'port-open-to-all': { address: string; port: number };
+  /** `network` is one of the dependency's. `isDefault`: it is the stack's default network. */
+  'no-shared-network': { dependency: string; network: string; isDefault: boolean };
   /** `isAhead`: one of the dependencies has no running task. */
   'depends-on-ignored': { dependencies: readonly string[]; isAhead: boolean };
   /** `isRetried`: the service has been updated since, with the same task template. */

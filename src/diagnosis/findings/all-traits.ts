@@ -28,6 +28,7 @@ export { traits as 'name-shared' } from './name-shared/traits.ts';
 export { traits as 'no-eligible-node' } from './no-eligible-node/traits.ts';
 export { traits as 'no-leader' } from './no-leader/traits.ts';
 export { traits as 'no-manager' } from './no-manager/traits.ts';
+export { traits as 'no-shared-network' } from './no-shared-network/traits.ts';
 export { traits as 'node-down' } from './node-down/traits.ts';
 export { traits as 'node-drained' } from './node-drained/traits.ts';
 export { traits as 'node-idle' } from './node-idle/traits.ts';

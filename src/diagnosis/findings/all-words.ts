@@ -28,6 +28,7 @@ export { words as 'name-shared' } from './name-shared/words.ts';
 export { words as 'no-eligible-node' } from './no-eligible-node/words.ts';
 export { words as 'no-leader' } from './no-leader/words.ts';
 export { words as 'no-manager' } from './no-manager/words.ts';
+export { words as 'no-shared-network' } from './no-shared-network/words.ts';
 export { words as 'node-down' } from './node-down/words.ts';
 export { words as 'node-drained' } from './node-drained/words.ts';
 export { words as 'node-idle' } from './node-idle/words.ts';

@@ -29,6 +29,7 @@ import { nameShared } from './name-shared/rule.ts';
 import { noEligibleNode } from './no-eligible-node/rule.ts';
 import { noLeader } from './no-leader/rule.ts';
 import { noManager } from './no-manager/rule.ts';
+import { noSharedNetwork } from './no-shared-network/rule.ts';
 import { nodeDown } from './node-down/rule.ts';
 import { nodeDrained } from './node-drained/rule.ts';
 import { nodeIdle } from './node-idle/rule.ts';
@@ -138,6 +139,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'check-needs-own-name': checkNeedsOwnName,
   'env-not-read': envNotRead,
   'port-open-to-all': portOpenToAll,
+  'no-shared-network': noSharedNetwork,
   'depends-on-ignored': dependsOnIgnored,
   'image-rebuilt': imageRebuilt,
   'stop-waiting': stopWaiting,

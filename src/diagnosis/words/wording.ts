@@ -4,8 +4,12 @@ import { i18n } from '#i18n';
 import { numberText } from '../../lib/number-text.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 
-/** A remedy that one click carries out: a command for any manager, or a number of workers to add. */
-export type QuickFix = { label: string } & ({ command: string } | { nodes: number });
+/** A remedy that one click carries out: it adds a number of workers, and then runs a command on any manager. */
+export interface QuickFix {
+  label: string;
+  nodes?: number;
+  command?: string;
+}
 
 export interface CaptionText {
   /** The most important fact, which is set in bold. */

@@ -1,4 +1,4 @@
-/** Overloads a random service, and presses the caption's button in a copy of the cluster until the queues are gone. */
+/** Overloads a random service, and presses the caption's button once in a copy of the cluster. */
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../course/format/lesson.ts';
 import { moveOf } from '../../course/format/move.ts';
@@ -61,16 +61,16 @@ export async function rush(seed: number): Promise<{ script: string[]; remedies: 
     const findings = findingsOf(copy);
     return findings.filter(isBehind).map((finding) => wordsOf(finding, findings));
   };
-  let [fix, remedies] = [said()[0]?.fix, 0];
-  if (fix && 'nodes' in fix) {
+  const fix = said()[0]?.fix;
+  let remedies = 0;
+  if (fix?.nodes) {
     // The button skips the provisioning, during which the queues would grow.
     const names = Array.from({ length: fix.nodes }, (_, at) => `new${at}`);
     for (const name of names) copy.sandbox.runner.createMachine({ name });
     await play(copy, 'wait 10', ...names.map(join));
-    await play(copy, 'wait 8');
-    [fix, remedies] = [said()[0]?.fix, 1];
+    remedies++;
   }
-  if (fix && 'command' in fix) {
+  if (fix?.command) {
     await play(copy, `node1: ${fix.command}`);
     remedies++;
   }

@@ -1,5 +1,5 @@
 /** Finds the smallest change that ends an overload, by placing tasks as the scheduler would. */
-import type { OverloadFigures, Relief } from '../../../protocol/finding.ts';
+import type { OverloadFigures, Relief, ServiceRelief } from '../../../protocol/finding.ts';
 import type { NodeView, ResourcesView } from '../../../protocol/snapshot.ts';
 import { coresEach, type Job, type Site, siteOf, sustainedRate, tasksOn } from '../../facts/load/capacity.ts';
 import { sum } from '../../facts/load/steady-rate.ts';
@@ -9,7 +9,7 @@ import type { Strain } from '../../facts/situation/strains.ts';
 
 /** Multiples of the demand. With the first, a queue drains at all, and with the second in a few seconds. */
 const [ENOUGH, AMPLE] = [1.1, 2];
-/** New nodes take a second step, by which time the queues are longer. */
+/** New nodes have to join and pull the image, by which time the queues are longer. */
 const WITH_NEW_NODES = 1.6;
 const DRAIN_SECONDS = 10;
 const MOST_NEW_TASKS = 60;
@@ -43,22 +43,35 @@ export function reliefOf(strain: Strain, fixed: OverloadFigures['fixed'], situat
       return { is: 'spread', replicas: afresh.replicas };
     // The missing tasks are on their way, or have a finding of their own.
     if (rate >= enough && replicas <= service.desired) return null;
-    if (rate >= enough) return job.most < 1 ? { is: 'limit', limit: 1, replicas } : { is: 'scale', replicas };
+    if (rate >= enough) return scaling(job, replicas);
   }
   if (!suitsNewWorker(strain, situation)) return null;
-  const room = fixed ? 1 : Math.max(...sites.map((site) => site.room));
   for (let count = 1; count <= MOST_NEW_NODES; count++) {
-    sites.push({ name: '', cores: NEW_NODE_CORES, tasks: fixed ? 1 : 0, rivals: [], room, others: 0 });
-    const rate = fixed ? sustainedRate(sites, unlimited) : scaled(sites, unlimited, ample).rate;
-    if (rate >= (count < MOST_NEW_NODES ? WITH_NEW_NODES * arriving : enough)) return { is: 'nodes', count };
+    const grown = withNewNodes(sites, count, fixed === 'global');
+    const { replicas, rate } = fixed
+      ? { replicas: 0, rate: sustainedRate(grown, unlimited) }
+      : scaled(grown, unlimited, ample);
+    if (rate < (count < MOST_NEW_NODES ? WITH_NEW_NODES * arriving : enough)) continue;
+    if (replicas > service.desired) return { is: 'nodes', count, next: scaling(job, replicas) };
+    return { is: 'nodes', count, ...(job.most < 1 && { next: { is: 'limit', limit: 1 } }) };
   }
   return null;
 }
 
+const scaling = ({ most }: Job, replicas: number): ServiceRelief =>
+  most < 1 ? { is: 'limit', limit: 1, replicas } : { is: 'scale', replicas };
+
+function withNewNodes(sites: readonly Candidate[], count: number, isGlobal: boolean): Candidate[] {
+  const room = isGlobal ? 1 : Math.max(...sites.map((site) => site.room));
+  const blank = { name: '', cores: NEW_NODE_CORES, tasks: Number(isGlobal), rivals: [], room, others: 0 };
+  return [...sites, ...Array.from({ length: count }, () => ({ ...blank }))];
+}
+
 /** The scheduler passes over the nodes once for a batch of tasks, so nodes that lag by several need a batch for each. */
 export function stepsTo(relief: Relief | null, strain: Strain, situation: Situation): number[] {
-  const goal = (relief && 'replicas' in relief && relief.replicas) || 0;
-  const sites = candidates(strain, situation);
+  const [newNodes, change] = relief?.is === 'nodes' ? [relief.count, relief.next] : [0, relief];
+  const goal = change?.replicas ?? 0;
+  const sites = withNewNodes(candidates(strain, situation), newNodes, false);
   const levels = (): number[] => sites.flatMap(({ tasks, room }) => (tasks < room ? tasks : []));
   const steps: number[] = [];
   for (let level = Math.min(...levels()); level + 1 < Math.max(...levels()); level++) {

@@ -1,10 +1,12 @@
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { numberText } from '../../../lib/number-text.ts';
-import type { OverloadFigures, Relief } from '../../../protocol/finding.ts';
+import type { OverloadFigures, Relief, ServiceRelief } from '../../../protocol/finding.ts';
 import { type Remedy, run } from '../../words/findings/remedy.ts';
 import { sentences, type Words } from '../../words/findings/words.ts';
 import { listOf, type QuickFix } from '../../words/wording.ts';
+
+const PAUSE = ' && sleep 1 && ';
 
 export const words: Words<'overloaded'> = ({ subject: { name: service }, figures }, loss) => {
   const { bound, fixed, isScaled, relief, tasks } = figures;
@@ -16,7 +18,7 @@ export const words: Words<'overloaded'> = ({ subject: { name: service }, figures
     isPlain && isScaled ? t`${tasks} tasks are still not enough.` : '',
     ...(isPlain ? [front, own] : [own, front]),
   ].filter(Boolean);
-  const fix = relief && inSteps(fixOf(service, relief), service, figures);
+  const fix = relief && fixOf(service, relief, figures);
   return {
     symptom: symptomOf(service, figures),
     cause,
@@ -68,7 +70,19 @@ function frontText(figures: OverloadFigures): string {
     : t`It is the bottleneck, so scaling ${callers} does not help.`;
 }
 
-function fixOf(service: string, relief: Relief): QuickFix {
+function fixOf(service: string, relief: Relief, { via }: OverloadFigures): QuickFix {
+  const steps = via.map((replicas) => `docker service scale -d ${service}=${replicas}`);
+  const inSteps = (change: ServiceRelief): string => [...steps, changeOf(service, change).command].join(PAUSE);
+  if (relief.is !== 'nodes') return { label: changeOf(service, relief).label, command: inSteps(relief) };
+  const { count, next } = relief;
+  const label = next?.replicas
+    ? plural(count, { one: 'Add # node and scale', other: 'Add # nodes and scale' })
+    : plural(count, { one: 'Add # node', other: 'Add # nodes' });
+  // The scheduler has to learn that the last node is Ready.
+  return { label, nodes: count, ...(next && { command: `sleep 1 && ${inSteps(next)}` }) };
+}
+
+function changeOf(service: string, relief: ServiceRelief): { label: string; command: string } {
   const scaling = 'replicas' in relief ? ` --replicas ${relief.replicas}` : '';
   switch (relief.is) {
     case 'scale': {
@@ -85,22 +99,19 @@ function fixOf(service: string, relief: Relief): QuickFix {
         label: scaling ? t`Spread and scale` : t`Spread the tasks`,
         command: `docker service update -d --force${scaling} ${service}`,
       };
-    case 'nodes': {
-      const { count } = relief;
-      return { label: plural(count, { one: 'Add # node', other: 'Add # nodes' }), nodes: count };
-    }
   }
 }
 
-function inSteps(fix: QuickFix, service: string, { via }: OverloadFigures): QuickFix {
-  const steps = via.map((replicas) => `docker service scale -d ${service}=${replicas}`);
-  return 'command' in fix ? { ...fix, command: [...steps, fix.command].join(' && sleep 1 && ') } : fix;
-}
-
 function remedyOf(fix: QuickFix, { fixed }: OverloadFigures): Remedy {
-  if ('nodes' in fix) return [`${fix.label}.`, !fixed && t`A new node helps only once it gets tasks.`];
+  const { label, nodes, command } = fix;
+  if (nodes)
+    return [
+      `${label}.`,
+      !fixed && t`A new node helps only once it gets tasks.`,
+      command && run(command, { when: 'advice-followed' }),
+    ];
   return [
-    run(fix.command),
+    command && run(command),
     fixed === 'data' && t`That replaces the task, so first make sure that the new one finds its data.`,
   ];
 }

@@ -56,6 +56,16 @@ const CASES = [
   ['env-not-read', ['node1: echo A=1 > .env', ...deploy('environment: ["A=$A"]')], { variables: ['B'] }],
   ['port-open-to-all', deploy('ports: ["127.0.0.1:80:80"]'), { port: 81 }],
   ['depends-on-ignored', deploy('depends_on: [db]'), { dependencies: ['app'] }],
+  [
+    'no-shared-network',
+    [
+      INIT,
+      `node1: echo '{ services: { db: { image: redis }, app: { image: nginx, depends_on: [db], networks: [a] } }, networks: { a: {} } }' > s.yml`,
+      docker('stack deploy -c s.yml s'),
+      'wait 2',
+    ],
+    { dependency: 'app' },
+  ],
   ['image-rebuilt', [build(1), ...create('own'), build(2)], { node: 'node2' }],
   ['option-after-image', create('nginx -p 80:80'), { option: '-v' }],
   ['port-not-published', [...create('nginx'), 'node1: curl localhost:81; true'], { port: 82 }],

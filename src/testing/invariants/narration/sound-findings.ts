@@ -626,6 +626,18 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
       ),
     };
   },
+  'no-shared-network': (finding, observation) => {
+    const { dependency } = finding.figures;
+    const { truth } = observation;
+    const own = truth.service(finding.subject.id)?.spec;
+    const name = `${own?.annotations.labels['com.docker.stack.namespace']}_${dependency}`;
+    const other = truth.services.find(({ spec }) => spec.annotations.name === name)?.spec;
+    const isShared = own?.task.networks.some(({ target }) => other?.task.networks.some((one) => one.target === target));
+    return {
+      'the file names that dependency': deployedAs(finding, observation)?.dependsOn.includes(dependency) === true,
+      'they have no common network': isShared === false,
+    };
+  },
   'depends-on-ignored': (finding, observation) => ({
     'the file names those dependencies':
       deployedAs(finding, observation)?.dependsOn.join() === finding.figures.dependencies.join(),

@@ -1,19 +1,24 @@
 /** The caption's button that carries out a finding's remedy. */
 import { type JSX, useState } from 'react';
 import type { QuickFix } from '../../../diagnosis/words/wording.ts';
-import { type Effect, perform } from '../../actions/effects.ts';
+import { perform } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
 
-const effectsOf = (fix: QuickFix): Effect[] =>
-  'command' in fix
-    ? [{ type: 'command', host: null, command: fix.command }]
-    : Array.from({ length: fix.nodes }, () => ({ type: 'join', role: 'worker' }));
+/** All steps are one action for Undo. The terminal shows the error of a step that fails. */
+async function applyFix({ nodes = 0, command }: QuickFix): Promise<void> {
+  const { sessionNumber } = useCluster.getState();
+  const joins = Array.from({ length: nodes }, (_, index) => perform({ type: 'join', role: 'worker' }, index > 0));
+  const haveJoined = (await Promise.all(joins)).every(({ exit }) => exit === 0);
+  if (command && haveJoined && useCluster.getState().sessionNumber === sessionNumber)
+    await perform({ type: 'command', host: null, command }, nodes > 0);
+}
 
 export function FixButton({ fix }: { fix: QuickFix }): JSX.Element {
   const [isBusy, setIsBusy] = useState(false);
   const apply = async (): Promise<void> => {
     setIsBusy(true);
-    await Promise.all(effectsOf(fix).map((effect, index) => perform(effect, index > 0)));
+    await applyFix(fix);
     setIsBusy(false);
   };
   return (
@@ -21,7 +26,7 @@ export function FixButton({ fix }: { fix: QuickFix }): JSX.Element {
       variant="primary"
       data-control="problems"
       aria-disabled={isBusy}
-      tooltip={'command' in fix ? <span translate="no">{fix.command}</span> : undefined}
+      tooltip={fix.command ? <span translate="no">{fix.command}</span> : undefined}
       size="large"
       onClick={() => isBusy || void apply()}
     >
