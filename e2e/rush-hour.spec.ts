@@ -67,16 +67,35 @@ test('a drag is one action, and keys move the slider too @long', async ({ swarm,
   expect(await seriousFindings(swarm, '[data-clients]')).toEqual([]);
 });
 
-test('stopped clients rush, and stop again after a reload @long', async ({ swarm, page }) => {
+test('stopped clients rush, and stay on after a reload @long', async ({ swarm, page }) => {
   await swarm.open();
   await slider(page).press('Home');
   await expect(button(page, 'Undo: stop the clients')).toBeVisible();
+  await swarm.advance(1);
+  await expect(clients(page)).toContainText('Clients are off');
   await button(page, 'Rush hour').click();
   await expect(clients(page)).toContainText(/Assumed.*35 req\/s/);
   await waitForAutosave(page);
   await page.reload();
   await button(page, 'End rush hour').click();
-  await expect(slider(page)).toHaveAttribute('aria-valuetext', 'Off');
+  await expect(slider(page)).toHaveAttribute('aria-valuetext', '2 req/s');
+});
+
+test('one click adds nodes and gives them tasks @long', async ({ swarm, page }) => {
+  await swarm.open();
+  await swarm.run('node1', 'docker service scale -d web=10');
+  await swarm.advance(15);
+  await button(page, 'Rush hour').click();
+  await expect(clients(page)).toContainText('Assumed');
+  await swarm.advance(20);
+  await button(page, /^Add \d nodes and scale/).click();
+  await swarm.advanceUntil(
+    'every node runs a task',
+    ({ nodes, tasks }) =>
+      nodes.length > 5 && nodes.every(({ id }) => tasks.some((task) => task.nodeId === id && task.state === 'running')),
+  );
+  await button(page, /^Undo: /).click();
+  await expect.poll(async () => (await swarm.snapshot()).nodes.length).toBe(5);
 });
 
 test('without a quorum, Rush hour says why it cannot begin @long', async ({ swarm, page }) => {
@@ -98,11 +117,13 @@ for (const [width, height, opener] of [
     await swarm.open('./?start=voting-app&visitors');
     await button(page, opener).click();
     await expect(button(page, 'Rush hour for result')).toBeEnabled();
-    await expect(button(page, 'Rush hour for vote')).toHaveAccessibleDescription(/^40 req\/s, assuming 200 ms/);
+    await expect(button(page, 'Rush hour for vote')).toHaveAccessibleDescription(/^13 req\/s, assuming 200 ms/);
     await button(page, 'Rush hour for vote').dblclick();
     await expect.poll(() => queues(swarm)).toHaveLength(2);
     await swarm.advance(12);
     await expect(clients(page).getByText(/Visitors wait \d s/)).toBeInViewport({ ratio: 1 });
+    // Visitors choose at random, so the measured rate may be a little off.
+    await expect(swarm.caption).toContainText(/vote gets 1[2-4] requests/);
     await expect(button(page, 'Undo: rush hour for vote')).toBeVisible();
     if (width > 390) await expect(clients(page)).toContainText(/Cats.*Dogs/);
   });

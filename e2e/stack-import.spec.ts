@@ -47,6 +47,31 @@ test('a folder is read with its .env and without clutter, and one of its stacks 
   );
 });
 
+test('the name and the override file are choices, and the clients call the web port @long', async ({ swarm }, info) => {
+  const { page } = swarm;
+  await chooseFolder(swarm, info.outputPath('shop'), {
+    'docker-compose.yml': `services:\n  web: { image: nginx, ports: ['80:80'] }\n  db: { image: redis, ports: ['6379:6379'] }\n`,
+    'docker-compose.override.yml': 'services:\n  web: { deploy: { replicas: 3 } }\n',
+  });
+  const merge = page.getByRole('checkbox', { name: 'Merge docker-compose.override.yml' });
+  const name = page.getByRole('textbox', { name: 'Stack name' });
+  await expect(name).toHaveValue('shop');
+  await expect(merge).not.toBeChecked();
+  await name.fill('my stack');
+  await page.getByRole('button', { name: /^Import/ }).click();
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText("cannot be a stack's name");
+  await name.fill('stack');
+  await merge.check();
+  await expect(page.getByRole('heading', { name: /^Stack stack, .*override/ })).toBeVisible();
+  await page.getByRole('button', { name: /^Import/ }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await deployed(swarm, 'stack_web', 3);
+  await swarm.advance(30);
+  const [clients] = (await swarm.snapshot()).network.loads;
+  expect(clients.answered).toBeGreaterThan(0);
+  expect(clients.targets.filter(({ port }) => port !== 80)).toEqual([]);
+});
+
 test('an assumption is changed before and after opening, and a refused value stays in its field @long', async ({
   swarm,
 }) => {

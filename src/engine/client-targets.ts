@@ -1,40 +1,49 @@
 /**
- * The addresses that the ambient clients send their requests to: every published TCP port on every node.
+ * The addresses that the ambient clients send their requests to: every published TCP port, or every web port, on every node.
  * Simplified: the clients act like an external load balancer that is fed from the managers' node list. It uses a failed node until
  * that node is marked Down, and it takes up a port once the service behind it has a running task.
  */
+import { isWebPort } from '../docker/web-port.ts';
 import type { FlowGoal } from '../protocol/network-view.ts';
+import type { WebRoute } from '../protocol/web-route.ts';
 import { TaskState } from './store/objects.ts';
 import type { Store } from './store/store.ts';
 
 interface Answer {
   readonly version: number;
   readonly current: readonly FlowGoal[];
+  readonly web: readonly WebRoute[] | undefined;
   readonly targets: readonly FlowGoal[];
 }
 
 /** The latest answers for each store. Clients ask several times a second, and the store rarely changes. */
 const answers = new WeakMap<Store, Map<number | undefined, Answer>>();
 
-/** `current` holds the targets in use; their ports stay in use when the service loses its tasks. `only` selects one port. */
-export function clientTargets(store: Store, current: readonly FlowGoal[], only?: number): readonly FlowGoal[] {
+/** `current` holds the targets in use; their ports stay in use when the service loses its tasks. `only` selects one port. For `web`, see `LoadOrder`. */
+export function clientTargets(
+  store: Store,
+  current: readonly FlowGoal[],
+  only?: number,
+  web?: readonly WebRoute[],
+): readonly FlowGoal[] {
   let byPort = answers.get(store);
   if (!byPort) answers.set(store, (byPort = new Map()));
   const { version } = store.state;
   const known = byPort.get(only);
-  if (known?.version === version && known.current === current) return known.targets;
-  const targets = findTargets(store, current, only);
-  byPort.set(only, { version, current, targets });
+  if (known?.version === version && known.current === current && known.web === web) return known.targets;
+  const targets = findTargets(store, current, only, web);
+  byPort.set(only, { version, current, web, targets });
   return targets;
 }
 
-function findTargets(store: Store, current: readonly FlowGoal[], only?: number): FlowGoal[] {
+function findTargets(store: Store, current: readonly FlowGoal[], only?: number, web?: readonly WebRoute[]): FlowGoal[] {
   const inUse = new Set(current.map(({ port }) => port));
   const nodes = [...store.all('node')].filter(({ status }) => status.state !== 'down');
   const portsByHost = new Map<string, Set<number>>();
   for (const service of store.all('service')) {
-    for (const { publishedPort: port, protocol, publishMode } of service.endpoint?.ports ?? []) {
+    for (const { publishedPort: port, targetPort, protocol, publishMode } of service.endpoint?.ports ?? []) {
       if (protocol !== 'tcp' || port === 0 || port !== (only ?? port)) continue;
+      if (web && !isWebPort(targetPort) && !web.some((route) => route.port === port)) continue;
       const isMesh = publishMode === 'ingress';
       const needsTasks = !isMesh || !inUse.has(port);
       const tasks = needsTasks ? store.tasksOfService(service.id) : [];

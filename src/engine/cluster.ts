@@ -49,6 +49,7 @@ import { judgeNode } from './manager/scheduler/judge-node.ts';
 import { ATTACH_TIMER } from './network/attachments.ts';
 import { Fabric } from './network/flows/fabric.ts';
 import { type FabricState, initialFabric } from './network/flows/flow-state.ts';
+import { loadPayload } from './network/flows/load-generators.ts';
 import { requestsBetween } from './network/flows/request-tally.ts';
 import type { RequestTap } from './network/flows/request-tap.ts';
 import { GOSSIP_EVENTS, type GossipTimer } from './network/gossip/network-db.ts';
@@ -64,7 +65,6 @@ import { DataLedger, type DataLedgerState } from './runtime/data-ledger.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
 import { familiarName, imageOf, initialRegistry, parseReference } from './runtime/registry.ts';
-import { httpGet } from './runtime/sockets.ts';
 import {
   type HighlightState,
   highlightEvent,
@@ -499,17 +499,17 @@ export class Cluster {
    * Starts a load generator outside the cluster. Its requests are routed like any other, and counted. Returns its id.
    */
   startLoad(order: LoadOrder): number {
-    const { targets, path, perSecond, timeoutMs, ambient, visitors, rushHour, follows, host, tls } = order;
+    const { targets, path, perSecond, timeoutMs, ambient, visitors, web, rushHour, follows, host, tls } = order;
     if (ambient && visitors !== undefined) this.fabric.visitors.switchTo(visitors);
-    const request = httpGet(host ?? targets[0]?.host ?? 'localhost', path);
     return this.kernel.because(0, () =>
       this.fabric.startLoad({
         origin: { kind: 'outside' },
         targets: targets.map(({ host, port }) => ({ host, port, protocol: 'tcp' })),
-        payload: tls ? { ...request, tls: { serverName: request.host, trusted: null, nowMs: 0 } } : request,
+        payload: loadPayload({ host: host ?? targets[0]?.host ?? 'localhost', path, tls: tls ?? false }),
         perSecond,
         timeout: milliseconds(timeoutMs),
         ...(ambient && { ambient }),
+        ...(web && { web }),
         ...(rushHour && { rushHour }),
         ...(follows !== undefined && { follows }),
       }),
@@ -702,9 +702,9 @@ export class Cluster {
         const isUpdating = updateStatus?.state === 'updating' || updateStatus?.state === 'rollback_started';
         return isUpdating && spec?.mode.kind === 'replicated' ? spec.mode.replicas : 0;
       },
-      clientTargets: (current, port) => {
+      clientTargets: (current, port, web) => {
         const store = referenceManager(this.machines)?.store;
-        const all = store ? clientTargets(store, current, port) : current;
+        const all = store ? clientTargets(store, current, port, web) : current;
         if (port === undefined) return all;
         const live = all.filter(({ host }) => this.hardware.state.machines[host]?.power);
         // With no node left to ask, the requests fail where they went last.

@@ -9,6 +9,12 @@ export interface ImportRequest {
   stackFiles?: readonly string[];
   /** The file, folder or address after which the stack is named. Absent: its first stack file, or `pasted`. */
   name?: string;
+  /** The stack's exact name, which wins over `name`. */
+  stackName?: string;
+  /** If the stack files have to be found, an override file is not among them, as with `docker stack deploy`. */
+  skipsOverride?: boolean;
+  /** The plan says what the clients call. */
+  plansClients?: boolean;
   /** Absent: the described swarm, or three managers and two workers. */
   nodes?: { managers: number; workers: number };
   seed?: number;
@@ -21,6 +27,9 @@ export interface ImportRequest {
   /** Present if an import is repeated: its `LeftOut.texts`, or nothing. All of `files` then stay, under the same paths. */
   spareFiles?: Readonly<Record<string, string>>;
 }
+
+/** `docker compose` merges such a file by itself, and `docker stack deploy` only if `-c` names it. */
+export const isOverrideName = (path: string): boolean => /override[^/]*$/i.test(path);
 
 /** The files and variables that an import did not keep. They are never saved. */
 export interface LeftOut {

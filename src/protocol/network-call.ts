@@ -7,6 +7,7 @@
 import type { ApiReply } from './api.ts';
 import type { Firewall } from './firewall.ts';
 import type { RushHour } from './rush-hour.ts';
+import type { WebRoute } from './web-route.ts';
 
 /** The first message on a connection. With `text`, `body` holds the message of a protocol other than HTTP. */
 export interface CallRequest {
@@ -82,6 +83,11 @@ export interface LoadOrder {
   ambient?: true;
   /** Turns the background clients into visitors, or back. Absent: they stay what they were. */
   visitors?: boolean;
+  /**
+   * Keeps the background clients to web ports and to these routes. Absent: they stay as they were, and at first call every
+   * TCP port.
+   */
+  web?: readonly WebRoute[];
   rushHour?: RushHour;
   /** The targets follow the nodes that are on and serve this published port, as behind a load balancer with health checks. */
   follows?: number;

@@ -9,6 +9,7 @@ import type { EventId, Micros } from './events.ts';
 import type { DropDetail, HopRule } from './hop-rules.ts';
 import type { CallFailure, CallTarget } from './network-call.ts';
 import type { RushHour } from './rush-hour.ts';
+import type { WebRoute } from './web-route.ts';
 
 /** Where a flow begins. */
 export type FlowOrigin =
@@ -203,6 +204,8 @@ export interface LoadView {
   /** Marks the cluster's background clients, whose targets follow the nodes and published ports. They are listed last. */
   readonly ambient?: true;
   readonly rushHour?: RushHour;
+  /** See `LoadOrder.web`. */
+  readonly web?: readonly WebRoute[];
   readonly running: boolean;
   readonly sent: number;
   readonly answered: number;

@@ -1,7 +1,11 @@
-/** Marks the background clients' rate as a rush hour's. It changes no request, and is recorded so that a replay can end it too. */
+import type { WebRoute } from './web-route.ts';
+
+/** Marks the background clients' rate as a rush hour's. It is recorded so that a replay can end it too. */
 export interface RushHour {
   /** The name of the service that it is meant to overload. */
   readonly service: string;
   /** The requests per second after it, or 0. */
   readonly calmRate: number;
+  /** All requests take this route while its port is served. Absent: they are shared as before. */
+  readonly route?: WebRoute;
 }

@@ -27,6 +27,7 @@ import type { Start } from './start.ts';
 import type { LiveReads, TerminalWaits } from './terminal-time.ts';
 import type { PastAction, UndoState, UserAction } from './undo.ts';
 import type { Verdict } from './verdict.ts';
+import type { ProxiedRoute, WebRoute } from './web-route.ts';
 
 /** The switches of auto speed. It slows down for elections and scheduling decisions, and skips idle waits. */
 export type PaceChange = 'elections' | 'scheduling' | 'waiting';
@@ -110,7 +111,7 @@ export interface RunResult {
 }
 
 /** Whether a scenario with published ports opens with background clients, and whether these are visitors. */
-export type OpeningClients = boolean | 'visitors';
+export type OpeningClients = boolean | 'visitors' | { web: readonly WebRoute[] };
 
 /** The requests that get an answer with the same `id`, each with its fields and those of its answer. */
 interface Calls {
@@ -230,6 +231,8 @@ interface Calls {
   'watch-experiment'(call: { id: string }): void;
   /** Reads stack files or docker output. The running cluster does not change. */
   'read-import'(call: ImportRequest): { plan: ImportPlan };
+  /** Tries on a copy of the cluster which requests reach the applications behind its proxies. */
+  'proxied-routes'(): { routes: ProxiedRoute[] };
   /** The scenario's files that the user has changed on a host, each in its latest version. */
   'edited-files'(): { files: Record<string, string> };
   /** Deploys a stack onto the running cluster, and supplies what it lacks. */
@@ -469,6 +472,10 @@ export interface ImportPlan {
   /** Everything that was left out, changed or made up. */
   notes: string[];
   leftOut?: LeftOut;
-  /** If the files hold several stacks: each as a value for `ImportRequest.stackFiles`, the likeliest first. */
+  /** The files seem to name a service with a stack's name in front, so the stack's name matters. */
+  needsName?: true;
+  /** The `LoadOrder.web` of its clients. Present if the request `plansClients`, and they have something to call. */
+  web?: WebRoute[];
+  /** If the files hold several stacks, or one of several files: each as a value for `ImportRequest.stackFiles`, the likeliest first. */
   candidates?: string[][];
 }

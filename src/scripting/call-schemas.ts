@@ -128,11 +128,16 @@ const variables = v.pipe(
   ),
 );
 
+const webRoute = v.object({ port, host: text, path: text, tls: flag });
+
 const importRequest = {
   text: v.optional(text),
   files: v.optional(texts),
   stackFiles: v.optional(v.array(text)),
   name: v.optional(text),
+  stackName: v.optional(text),
+  skipsOverride: v.optional(flag),
+  plansClients: v.optional(flag),
   nodes: v.optional(only({ managers: whole(), workers: whole() })),
   seed: v.optional(whole(Number.MIN_SAFE_INTEGER)),
   choices: v.optional(texts),
@@ -145,7 +150,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   load: {
     start: either(isText, text, start),
     paused: v.optional(flag),
-    clients: v.optional(v.union([flag, v.literal('visitors')])),
+    clients: v.optional(v.union([flag, v.literal('visitors'), only({ web: v.array(webRoute) })])),
   },
   button: {
     request: tagged('kind', {
@@ -194,7 +199,14 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
       targets: v.array(v.looseObject({ host: text, port })),
       path: text,
       perSecond: finite,
-      rushHour: v.optional(v.object({ service: text, calmRate: v.pipe(finite, v.minValue(0), v.maxValue(1000)) })),
+      rushHour: v.optional(
+        v.object({
+          service: text,
+          calmRate: v.pipe(finite, v.minValue(0), v.maxValue(1000)),
+          route: v.optional(webRoute),
+        }),
+      ),
+      web: v.optional(v.array(webRoute)),
       timeoutMs: timeout,
       ambient: v.optional(v.literal(true)),
       visitors: v.optional(flag),
@@ -280,6 +292,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   },
   share: { lens: text, marks: v.optional(marks), privateValues: v.optional(flag) },
   mask: { value: v.nonOptional(v.unknown()), as: v.picklist(['report', 'export', 'terminal', 'recording']) },
+  'proxied-routes': {},
   'edited-files': {},
   inventory: {},
   'debug-info': { host: text, container: text },

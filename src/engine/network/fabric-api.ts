@@ -7,6 +7,7 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { FlowOrigin, FlowView, LoadView } from '../../protocol/network-view.ts';
 import type { RushHour } from '../../protocol/rush-hour.ts';
+import type { WebRoute } from '../../protocol/web-route.ts';
 import type { AppRequest, FlowResult, FlowTarget, ResolveResult } from '../runtime/sockets.ts';
 
 /** The recipient of a flow's result. */
@@ -58,6 +59,8 @@ export interface LoadRequest {
   readonly payload: AppRequest;
   readonly perSecond: number;
   readonly rushHour?: RushHour;
+  /** See `LoadOrder.web`. */
+  readonly web?: readonly WebRoute[];
   readonly timeout: Micros;
   /** The targets follow the cluster (`FabricHost.clientTargets`). */
   readonly ambient?: true;

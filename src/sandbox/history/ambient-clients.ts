@@ -1,15 +1,15 @@
 /** The client traffic that a scenario with published ports opens with. */
-import { ambientOrder, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
+import { ambientOrder, DEFAULT_CLIENT_RATE, type LoadOrder } from '../../protocol/network-call.ts';
 import type { SessionInput } from '../simulation/recording.ts';
 import type { TimeTravel } from './time-travel.ts';
 
-/** Starts the traffic as a recorded input, if any service publishes a port. Visitors wait for one. */
+/** Starts the traffic as a recorded input, if any service publishes a port. Visitors, and clients with `web`, wait for one. */
 export function startAmbientClients(
   { branch: { world, recording } }: TimeTravel,
-  { timeoutMs, visitors }: { timeoutMs?: number; visitors?: boolean },
+  { timeoutMs, visitors, web }: Partial<Pick<LoadOrder, 'timeoutMs' | 'visitors' | 'web'>>,
 ): void {
-  if (!visitors && !world.snapshot().services.some(({ ports }) => ports.length > 0)) return;
-  const order = ambientOrder(DEFAULT_CLIENT_RATE, timeoutMs, visitors || undefined);
+  if (!visitors && !web && !world.snapshot().services.some(({ ports }) => ports.length > 0)) return;
+  const order = { ...ambientOrder(DEFAULT_CLIENT_RATE, timeoutMs, visitors || undefined), ...(web && { web }) };
   recording.apply(world, { kind: 'load-start', order });
 }
 

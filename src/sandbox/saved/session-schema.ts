@@ -112,6 +112,7 @@ const imported = v.object({
   request: v.object({
     text: v.optional(v.string()),
     name: v.optional(v.string()),
+    stackName: v.optional(v.string()),
     nodes: v.optional(v.object({ managers: count(), workers: count() })),
     seed: v.optional(v.pipe(v.number(), v.safeInteger())),
     choices: v.optional(textsByKey),
@@ -190,14 +191,17 @@ export const branchSchema = v.object({
   from: v.nullable(v.object({ branch: count(), at: upTo(), executed: upTo(), inputs: count() })),
 });
 
+const webRoute = v.object({ port: upTo(65_535), host: v.string(), path: v.string(), tls: v.boolean() });
+
 const loadOrder = v.pipe(
   v.object({
     perSecond: v.pipe(upTo(1000), v.minValue(1)),
-    rushHour: v.optional(v.object({ service: v.string(), calmRate: upTo(1000) })),
+    rushHour: v.optional(v.object({ service: v.string(), calmRate: upTo(1000), route: v.optional(webRoute) })),
     timeoutMs: upTo(),
     targets: v.array(v.unknown()),
     ambient: v.optional(v.unknown()),
     visitors: v.optional(v.boolean()),
+    web: v.optional(v.array(webRoute)),
     follows: v.optional(upTo(65_535)),
     host: v.optional(v.string()),
   }),

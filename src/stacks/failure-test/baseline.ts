@@ -50,6 +50,7 @@ export async function prepare(trial: Trial, setting: Setting): Promise<Baseline>
   const { start, places, criteria } = setting;
   const { world } = trial;
   dismissVisitors(trial);
+  stopWebClients(trial);
   const earlier = world.snapshot();
   const look = observer(trial, { plan: startPlan(), judges: () => true, loads: new Map(), earlier, criteria });
   let settled = null;
@@ -97,6 +98,12 @@ function dismissVisitors(trial: Trial): void {
   const { visitors, network } = trial.world.snapshot();
   const load = network?.loads.find(({ ambient }) => ambient);
   if (load && visitors?.mode === 'visiting') trial.startLoad(ambientOrder(load.perSecond, load.timeout / 1000, false));
+}
+
+/** `check` has no clients but its own, and the page must come to the same results for an imported stack. */
+function stopWebClients(trial: Trial): void {
+  const load = trial.world.snapshot().network?.loads.find(({ web, running, rushHour }) => web && running && !rushHour);
+  if (load) trial.apply({ kind: 'load-stop', id: load.id });
 }
 
 /** Without a health check, a task counts as running before its program listens. The trial waits only if that helps. */

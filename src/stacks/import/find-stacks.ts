@@ -2,6 +2,7 @@
 import { isYaml } from '../../cli/compose/check-text.ts';
 import { outlineOf } from '../../cli/compose/stack-references.ts';
 import { isMapping, type Mapping } from '../../cli/compose/value.ts';
+import { isOverrideName } from '../../protocol/import.ts';
 import { nameOf } from '../../shell/os/paths.ts';
 import { type Files, folderOf } from './project-files.ts';
 
@@ -44,7 +45,7 @@ const has = (file: ComposeFile, service: string, key: string): boolean => {
 const changedBy = (file: ComposeFile): string[] =>
   [...file.services.keys()].filter((name) => !has(file, name, 'image') && !has(file, name, 'build'));
 
-const isOverride = (file: ComposeFile): boolean => /override/i.test(nameOf(file.key)) || changedBy(file).length > 0;
+const isOverride = (file: ComposeFile): boolean => isOverrideName(file.key) || changedBy(file).length > 0;
 
 /** Prefers the file whose name the override's name continues, and then one in the same folder. */
 function baseOf(override: ComposeFile, bases: readonly ComposeFile[]): ComposeFile | undefined {

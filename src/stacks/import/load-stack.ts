@@ -37,18 +37,18 @@ export interface LoadedStack {
   overrides: SuppliedOverrides;
 }
 
-type Sources = VariableSources & { asWritten: boolean };
+type Sources = VariableSources & { asWritten: boolean; chosenName: string | undefined };
 
 /** Throws a `CallError` that names the file and line if Docker's client refuses the stack. */
 export function loadStack(project: Project, shell: Lookup, request: ImportRequest): LoadedStack {
-  const { choices = {}, asWritten = false } = request;
+  const { choices = {}, asWritten = false, stackName: chosenName } = request;
   const sources = project.stackFiles.map((file) => parseStackFile(project, file));
   try {
-    return loadWith(project, sources, { shell, choices, asWritten, usesExample: true });
+    return loadWith(project, sources, { shell, choices, asWritten, chosenName, usesExample: true });
   } catch (error) {
     if (!(error instanceof CallError)) throw error;
     // An example may hold instructions instead of values, such as `PORT=<your port>`.
-    return loadWith(project, sources, { shell, choices, asWritten, usesExample: false });
+    return loadWith(project, sources, { shell, choices, asWritten, chosenName, usesExample: false });
   }
 }
 
@@ -91,10 +91,12 @@ function loadWith(project: Project, sources: readonly SourceFile[], from: Source
   const stack = overrides.text === null ? written : load(files, [overrideSource(project, overrides.text)]);
   if (stack.services.size === 0) throw refusal(project, project.stackFiles[0]!, t`The file defines no service.`);
   const keys = [stack.services, stack.networks, stack.secrets, stack.configs].flatMap((objects) => [...objects.keys()]);
-  const name = stackName(
-    project.source,
-    keys.reduce((longest, key) => Math.max(longest, key.length), 0),
-  );
+  const name =
+    from.chosenName ??
+    stackName(
+      project.source,
+      keys.reduce((longest, key) => Math.max(longest, key.length), 0),
+    );
   return { name, stack, written, specs: specsOf(project, name, stack), variables, suppliedFiles, overrides };
 }
 

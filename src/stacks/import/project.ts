@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { isYaml } from '../../cli/compose/check-text.ts';
 import { CallError } from '../../protocol/call-error.ts';
-import type { ImportRequest } from '../../protocol/import.ts';
+import { type ImportRequest, isOverrideName } from '../../protocol/import.ts';
 import { composeText } from '../docker-output/compose-text.ts';
 import { readDockerOutput } from '../docker-output/read-docker-output.ts';
 import { findStacks } from './find-stacks.ts';
@@ -45,7 +45,8 @@ export function readProject(request: ImportRequest): Project | null {
   });
 }
 
-function fromFiles(given: Files, { stackFiles: chosen = [], name, spareFiles }: ImportRequest): Omit<Project, 'swarm'> {
+function fromFiles(given: Files, request: ImportRequest): Omit<Project, 'swarm'> {
+  const { stackFiles: chosen = [], name, spareFiles, skipsOverride } = request;
   const top = spareFiles ? '' : commonFolder(given);
   const files = new Map([...given].map(([key, text]) => [key.slice(top.length), text]));
   const candidates = findStacks(files);
@@ -53,7 +54,8 @@ function fromFiles(given: Files, { stackFiles: chosen = [], name, spareFiles }: 
   const keys = chosen.map(keyOfGiven).map((key) => (given.has(key) ? key.slice(top.length) : key));
   // A single file is the stack file whatever it holds, so that Docker says what is wrong with it.
   const yaml = [...files.keys()].filter((key) => isYaml(key) || files.size === 1);
-  const stackFiles = keys.length > 0 ? keys : (candidates[0] ?? (yaml.length === 1 ? yaml : []));
+  const likeliest = candidates[0]?.filter((key, index) => index === 0 || !(skipsOverride && isOverrideName(key)));
+  const stackFiles = keys.length > 0 ? keys : (likeliest ?? (yaml.length === 1 ? yaml : []));
   if (stackFiles.length === 0)
     throw new CallError(t`None of the files is a stack file: a YAML file with "services:" at its top level.`);
   // The folder's name does not tell its stacks apart.

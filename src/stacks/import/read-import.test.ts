@@ -55,6 +55,26 @@ it('adds an override, and names the stacks that it leaves out', async () => {
   expect(plan.notes.join()).toContain('tools/x.yml');
 });
 
+it('leaves out an override file on request, as Docker does', async () => {
+  const files = {
+    'compose.yml': 'services:\n  web: { image: nginx }\n',
+    'compose.override.yml': 'services:\n  web: { deploy: { replicas: 2 } }\n',
+  };
+  const { plan } = await imported({ files, skipsOverride: true });
+  expect(plan.start.imported?.stackFiles).toEqual(['compose.yml']);
+  expect(plan.candidates).toEqual([Object.keys(files)]);
+  expect((await imported({ files })).plan.start.imported?.stackFiles).toEqual(Object.keys(files));
+});
+
+it('takes a name as it is typed, keeps it for the next import, and refuses an invalid one', async () => {
+  const text = 'services:\n  php: { image: nginx, environment: { SELF: "http://My_Stack_php" } }\n';
+  const { plan } = await imported({ text, stackName: 'My_Stack' });
+  expect(plan).toMatchObject({ needsName: true, notes: [] });
+  expect((await imported(requestOf(plan.start))).world.snapshot().services).toMatchObject([{ name: 'My_Stack_php' }]);
+  for (const stackName of ['', 'a b', '-a', 'a;b'])
+    await expect(imported({ text, stackName })).rejects.toThrow("cannot be a stack's name");
+});
+
 it('deploys a file that Docker refuses with a further file, and says so', async () => {
   const text = 'services:\n  web: { image: nginx, networks: [edge] }\n';
   const { plan, runner } = await imported({ files: { 'a.yml': text } });

@@ -47,6 +47,7 @@ export async function readImport(request: ImportRequest, platform: Platform): Pr
 /** As `readImport`, for callers that go on with the trial's cluster. */
 export async function tryImport(request: ImportRequest, platform: Platform): Promise<ImportTrial> {
   checkChoices(request);
+  checkName(request);
   const project = readProject(request);
   const material = {
     files: [...(project?.files ?? [])],
@@ -67,14 +68,21 @@ async function tryProject(project: Project | null, request: ImportRequest, platf
   const world = platform.createWorld(start);
   const runner = runnerFor(world, start, platform);
   if (!stack) return { plan: { start, notes: [...notes, ...problemsIn(world)] }, world, runner };
-  const { command, leftOut } = stack;
+  const { command, leftOut, needsName } = stack;
   const { exit, messages } = await runDeployment(runner, start, command);
   if (exit !== 0) throw refusedDeployment(project, start.imported!.name, messages.at(-1) ?? '');
   await runner.driver.advance(world.now + SETTLING_TIME);
   notes.push(...stack.notes, ...messages, ...problemsIn(world));
   const { candidates } = project;
   return {
-    plan: { start, command, notes, ...(leftOut && { leftOut }), ...(candidates.length > 1 && { candidates }) },
+    plan: {
+      start,
+      command,
+      notes,
+      ...(needsName && { needsName }),
+      ...(leftOut && { leftOut }),
+      ...(candidates.flat().length > 1 && { candidates }),
+    },
     world,
     runner,
   };
@@ -99,6 +107,12 @@ function checkChoices({ choices = {} }: ImportRequest): void {
       throw new CallError(t`"${id}" is not the id of an assumption, such as "variable:TAG".`);
     if (value.length > MAX_FILE) throw new CallError(t`The value for ${id} is longer than ${MAX_FILE} characters.`);
   }
+}
+
+/** Docker puts the name in front of every other one, so it has to fit their pattern. The deployment checks their length. */
+function checkName({ stackName: name }: ImportRequest): void {
+  if (name === undefined || /^[a-z\d]+([-_]+[a-z\d]+)*$/i.test(name)) return;
+  throw new CallError(t`"${name}" cannot be a stack's name. Use letters and digits, with - or _ between them.`);
 }
 
 export function refusedDeployment(project: Project, stack: string, message: string): CallError {

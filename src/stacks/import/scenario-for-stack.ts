@@ -18,6 +18,7 @@ export interface StackScenario {
   start: Start;
   command: string;
   notes: string[];
+  needsName: boolean;
   leftOut?: LeftOut;
 }
 
@@ -27,7 +28,7 @@ export function scenarioForStack(
   request: ImportRequest,
   keepsNodes: boolean,
 ): StackScenario {
-  const { choices = {}, nodes, seed } = request;
+  const { choices = {}, nodes, seed, stackName } = request;
   const shell = loginEnvironment(swarm.hosts[0]!.name);
   const loaded = loadStack(project, (name) => shell.get(name), request);
   const { name, variables, suppliedFiles, overrides } = loaded;
@@ -45,7 +46,7 @@ export function scenarioForStack(
   const overrideFiles = overrides.text === null ? [] : [addFile(`${name}-overrides.yml`, overrides.text)];
   const exports = [...variables.values].map(([key, value]) => `export ${key}=${quoted(value)}\n`);
   if (exports.length > 0) addFile(`${name}-variables.sh`, exports.join(''));
-  const title = project.source === 'pasted' ? swarm.title : name;
+  const title = project.source === 'pasted' && !stackName ? swarm.title : name;
   const hosts = supplyHosts(
     { ...swarm, title, ...(requests.length > 0 && { requests }), files: Object.fromEntries(files) },
     { specs: loaded.specs, choices, keepsNodes, keepsCount: nodes !== undefined },
@@ -63,6 +64,7 @@ export function scenarioForStack(
     ownFiles: [...own.keys()],
     request: {
       name: project.source,
+      ...(stackName && { stackName }),
       ...(project.swarm !== '' && { text: project.swarm }),
       ...(nodes && { nodes }),
       ...(seed !== undefined && { seed }),
@@ -72,12 +74,23 @@ export function scenarioForStack(
   const notes = [
     ...overrideFiles.map((file) => noteOnOverrides(file, overrides.assumptions)),
     ...(project.offset === undefined ? [] : notesOnAssumptions(imported.assumptions)),
-    ...notesOnFiles(project, loaded),
+    ...notesOnFiles(project, loaded, request),
   ];
   const { sharedVolumes } = externals;
   const provisions = { ...hosts.start.provisions, sharedVolumes };
   const start = { ...hosts.start, ...(sharedVolumes.length > 0 && { provisions }), imported };
-  return { start, command: deployCommand(start), notes, ...(used && { leftOut: used.leftOut }) };
+  const needsName = usesFullNames(loaded);
+  return { start, command: deployCommand(start), notes, needsName, ...(used && { leftOut: used.leftOut }) };
+}
+
+/** Returns true if a variable or an argument has a word such as `shop_db`, where `db` is a service. */
+function usesFullNames({ stack, specs }: LoadedStack): boolean {
+  const words = specs.flatMap(({ TaskTemplate }) => {
+    const { Env = [], Command = [], Args = [] } = TaskTemplate.ContainerSpec ?? {};
+    const values = Env.map((entry) => entry.slice(entry.indexOf('=') + 1));
+    return [...values, ...Command, ...Args].flatMap((text) => text.split(/[^\w-]+/));
+  });
+  return [...stack.services.keys()].some((service) => words.some((word) => word.endsWith(`_${service}`)));
 }
 
 /** Returns the command that deploys a scenario's imported stack, with the files that the import has added for it. */
@@ -114,11 +127,12 @@ export function notesOnAssumptions(assumptions: readonly Assumption[]): string[]
 function notesOnFiles(
   { source, stackFiles, candidates }: Project,
   { name, variables: { dotEnv } }: LoadedStack,
+  { stackName }: ImportRequest,
 ): string[] {
   const chosen = stackFiles.join(' + ');
   const others = [...new Set(candidates.flat())].filter((file) => !stackFiles.includes(file)).join(', ');
   return [
-    ...(name === wholeName(source)
+    ...(name === (stackName ?? wholeName(source))
       ? []
       : [t`The stack's name is shortened to ${name}, because it is put in front of every other name.`]),
     ...(others ? [t`The stack is ${chosen}. These stack files are not deployed: ${others}.`] : []),

@@ -110,6 +110,11 @@ export async function setClientRate(perSecond: number, visitors?: boolean): Prom
 export async function switchVisitors(visitors: boolean): Promise<void> {
   const load = ambientLoad(snapshotNow());
   const order = load ? ambientOrder(load.perSecond, load.timeout / 1000) : ambientOrder(DEFAULT_CLIENT_RATE);
-  const rushHour = rushHourIn(snapshotNow());
-  await startLoad({ ...order, visitors, ...(rushHour && { rushHour }) });
+  const rush = rushHourIn(snapshotNow());
+  // Visitors need all of an application's ports, so the rush hour loses its route.
+  await startLoad({
+    ...order,
+    visitors,
+    ...(rush && { rushHour: { service: rush.service, calmRate: rush.calmRate } }),
+  });
 }

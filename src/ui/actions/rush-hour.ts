@@ -2,16 +2,34 @@
 import { t } from '@lingui/core/macro';
 import { ambientOrder } from '../../protocol/network-call.ts';
 import type { RushHour } from '../../protocol/rush-hour.ts';
+import { hasVisitors } from '../../protocol/visitors.ts';
+import type { ProxiedRoute } from '../../protocol/web-route.ts';
+import { mayHaveProxy } from '../../stacks/clients/service-roles.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { printNote } from '../state/terminal-sessions.ts';
 import { call } from '../state/worker-client.ts';
-import { perform, shownTerminal } from './effects.ts';
+import { perform, refuse, shownTerminal } from './effects.ts';
 import { ambientLoad, chooseRate } from './quick-actions.ts';
 import { COST_LABEL, type RushPlan } from './rush-plan.ts';
 
-export async function beginRushHour({ service, costMs, perSecond, calmRate, command }: RushPlan): Promise<void> {
-  const { sessionNumber } = useCluster.getState();
-  const order = { ...ambientOrder(perSecond), rushHour: { service, calmRate } };
+/** Resolves to the routes for `rushTargets`. The worker is asked only if there may be any. */
+export async function findProxiedRoutes(): Promise<ProxiedRoute[]> {
+  const { snapshot } = useCluster.getState();
+  if (!snapshot || !mayHaveProxy(snapshot) || hasVisitors(snapshot.visitors)) return [];
+  try {
+    return (await call({ call: 'proxied-routes' })).routes;
+  } catch (error) {
+    refuse((error as Error).message);
+    return [];
+  }
+}
+
+export async function beginRushHour({ service, costMs, perSecond, calmRate, route, command }: RushPlan): Promise<void> {
+  const { sessionNumber, snapshot } = useCluster.getState();
+  // Afterwards, the clients return to their routes. If they had none for this port, they stay on this one.
+  const known = ambientLoad(snapshot)?.web ?? [];
+  const web = route && !known.some(({ port }) => port === route.port) ? [...known, route] : known;
+  const order = { ...ambientOrder(perSecond), web, rushHour: { service, calmRate, ...(route && { route }) } };
   const { id } = await call({ call: 'load-start', order, beginsRushHour: true });
   const hasCost = !command || (await perform({ type: 'command', host: null, command }, true)).exit === 0;
   const now = useCluster.getState();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ambientOrder } from '../../protocol/network-call.ts';
 import { Visited } from '../../testing/fixtures/visited.ts';
-import { planRushHour, type RushObstacle, type RushPlan } from './rush-plan.ts';
+import { planRushHour, type RushObstacle, type RushPlan, rushTargets } from './rush-plan.ts';
 
 async function clusterOf(scenario: string, visitors = false, command = ''): Promise<Visited> {
   const user = new Visited(scenario);
@@ -13,7 +13,7 @@ async function clusterOf(scenario: string, visitors = false, command = ''): Prom
 
 function planFor({ world }: Visited, service: string): RushPlan | RushObstacle {
   const snapshot = world.snapshot();
-  return planRushHour(snapshot, snapshot.services.find(({ name }) => name === service)!);
+  return planRushHour(snapshot, rushTargets(snapshot, []).find((target) => target.service.name === service)!);
 }
 
 const queuesOf = ({ world }: Visited): number[] => world.snapshot().taskLoads!.map(({ waiting }) => waiting);
@@ -22,7 +22,7 @@ test.each([
   ['first-swarm', false, '', 'web', 200, 35, 9],
   ['first-swarm', false, 'scale web=1', 'web', 200, 7, 3],
   ['3+2', false, 'create --name a --replicas 2 --limit-cpu 0.1 -p 80:80 nginx', 'a', 20, 13, 4],
-  ['voting-app', false, '', 'vote', 200, 26, 5],
+  ['voting-app', false, '', 'vote', 200, 13, 5],
   ['voting-app', true, '', 'vote', 200, 40, 5],
   ['voting-app', true, '', 'result', 200, 10, 4],
 ])(
@@ -31,7 +31,7 @@ test.each([
     const user = await clusterOf(scenario, visitors, command);
     const plan = planFor(user, service) as RushPlan;
     expect(plan).toMatchObject({ costMs, perSecond, calmRate: 2 });
-    user.world.startLoad(ambientOrder(perSecond));
+    user.world.startLoad({ ...ambientOrder(perSecond), rushHour: plan });
     await user.ok('node1', plan.command!);
     await user.wait(5);
     expect(Math.max(...queuesOf(user))).toBeGreaterThanOrEqual(4);
@@ -53,7 +53,7 @@ test.each([
     { perSecond: 350, command: null },
   ],
   ['counts the cores of full nodes', 'scale web=20', { costMs: 100, perSecond: 120 }],
-  ['counts a host port once', 'create --name a -p mode=host,published=81,target=80 nginx', { perSecond: 45 }],
+  ['sends nothing to another service', 'create --name a -p 81:80 nginx', { perSecond: 35, arriving: 35 }],
   ['ignores a port that has never had a task', 'create --name a --replicas 0 -p 81:80 nginx', { perSecond: 35 }],
 ])('the plan %s', async (_, command, expected) => {
   expect(planFor(await clusterOf('first-swarm', false, command), 'web')).toMatchObject(expected);
@@ -64,7 +64,7 @@ test('a high rate is raised further, and stopped visitors keep their weights', a
   const load = user.world.startLoad(ambientOrder(50));
   expect(planFor(user, 'vote')).toMatchObject({ costMs: 100, perSecond: 80, calmRate: 50 });
   user.world.stopLoad(load);
-  expect(planFor(user, 'vote')).toMatchObject({ costMs: 200, perSecond: 40, calmRate: 0 });
+  expect(planFor(user, 'vote')).toMatchObject({ costMs: 200, perSecond: 40, calmRate: 2 });
 });
 
 test('it names what is in the way', async () => {

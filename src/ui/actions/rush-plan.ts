@@ -6,6 +6,9 @@ import { workingQuorum } from '../../diagnosis/facts/working-quorum.ts';
 import { DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
 import type { RushHour } from '../../protocol/rush-hour.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+import { hasVisitors } from '../../protocol/visitors.ts';
+import type { ProxiedRoute, WebRoute } from '../../protocol/web-route.ts';
+import { webPortsOf } from '../../stacks/clients/service-roles.ts';
 
 export const COST_LABEL = 'swarmscope.cpu';
 /** The end of the slider. Only a service that cannot be overloaded otherwise gets more. */
@@ -19,26 +22,40 @@ const EXCESS = { least: 0.15, most: 0.3 } as const;
 
 export interface RushPlan extends RushHour {
   costMs: number;
+  /** The clients' rate, and the part of it that the service gets. They differ only for visitors. */
   perSecond: number;
+  arriving: number;
   /** Null if the service has that cost already. */
   command: string | null;
 }
 
 export type RushObstacle = 'no-task' | 'no-leader' | 'too-fast';
 
-const portsOf = ({ ports }: ServiceView): ServiceView['ports'] =>
-  ports.filter(({ protocol, published }) => protocol === 'tcp' && published > 0);
+/** A service that can be overloaded. Visitors choose their own requests, so for them it has no route. */
+export interface RushTarget {
+  service: ServiceView;
+  route?: WebRoute;
+}
 
-export const publishedServices = ({ services }: Snapshot): ServiceView[] =>
-  services.filter((service) => portsOf(service).length > 0);
+/** Returns the services with a web port. A proxy is replaced by the applications behind it. */
+export function rushTargets({ services, visitors }: Snapshot, proxied: readonly ProxiedRoute[]): RushTarget[] {
+  return services.flatMap((service): RushTarget | [] => {
+    const port = webPortsOf(service)[0]?.published;
+    if (hasVisitors(visitors)) return port ? { service } : [];
+    if (proxied.some(({ proxy }) => proxy === service.id)) return [];
+    const own = port && { port, host: 'localhost', path: '/', tls: false };
+    const route = proxied.find(({ application }) => application === service.id)?.route ?? own;
+    return route ? { service, route } : [];
+  });
+}
 
 /** Returns 0 for a service without a cost. */
 export const costMsOf = ({ taskLoads }: Snapshot, { id }: ServiceView): number =>
   (taskLoads?.find(({ service }) => service === id)?.cost ?? 0) / 1000;
 
-export function planRushHour(snapshot: Snapshot, service: ServiceView): RushPlan | RushObstacle {
+export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget): RushPlan | RushObstacle {
   const { tasks, cores } = resourcesOf(snapshot, service);
-  const share = shareOf(snapshot, service);
+  const share = route ? 1 : shareOf(snapshot, service);
   if (tasks === 0 || !share) return 'no-task';
   const current = snapshot.network?.loads.find(({ ambient, running }) => ambient && running)?.perSecond ?? 0;
   const excess = Math.min(EXCESS.most, Math.max(EXCESS.least, 1 / tasks));
@@ -63,7 +80,9 @@ export function planRushHour(snapshot: Snapshot, service: ServiceView): RushPlan
     service: service.name,
     costMs,
     perSecond: rushRate(costMs),
-    calmRate: [current, DEFAULT_CLIENT_RATE].find((rate) => rate < fullRate(costMs)) ?? 0,
+    arriving: Math.round(rushRate(costMs) * share),
+    calmRate: [current, DEFAULT_CLIENT_RATE, 1].find((rate) => rate > 0 && rate < fullRate(costMs)) ?? 0,
+    ...(route && { route }),
     command: costMs === own ? null : `docker service update -d --label-add ${COST_LABEL}=${costMs}ms ${service.name}`,
   };
 }
@@ -74,32 +93,27 @@ function roundedUp(rate: number): number {
   return step * Math.ceil(rate / step - 1e-9);
 }
 
-/** Counts the tasks that really run, their nodes, and the cores that they can use. */
-function resourcesOf(snapshot: Snapshot, service: ServiceView): { tasks: number; nodes: number; cores: number } {
+/** Counts the tasks that really run, and the cores that they can use. */
+function resourcesOf(snapshot: Snapshot, service: ServiceView): { tasks: number; cores: number } {
   const running = new Set<string | null>();
   for (const { id, serviceId, state, desiredState } of snapshot.tasks)
     if (serviceId === service.id && state === 'running' && desiredState === 'running') running.add(id);
-  const total = { tasks: 0, nodes: 0, cores: 0 };
+  const total = { tasks: 0, cores: 0 };
   for (const { power, cpus, containers } of snapshot.machines) {
     const own = containers.filter(({ taskId, state }) => power && state === 'running' && running.has(taskId));
     const wanted = own.reduce((sum, { cpuLimit = 1 }) => sum + Math.min(1, cpuLimit), 0);
     total.tasks += own.length;
-    total.nodes += Math.sign(own.length);
     total.cores += Math.min(cpus, wanted);
   }
   return total;
 }
 
-/** Visitors choose by weight, and other clients take each address in turn. See `engine/client-targets.ts`. */
+/** Visitors choose by weight among the services that they can call. See `engine/client-targets.ts`. */
 function shareOf(snapshot: Snapshot, service: ServiceView): number {
   const inUse = new Set(snapshot.network?.loads.find(({ ambient }) => ambient)?.targets.map(({ port }) => port));
-  const nodes = snapshot.nodes.filter(({ state }) => state !== 'down').length;
   const weightOf = (one: ServiceView): number => {
-    const addresses = portsOf(one).reduce((sum, { mode, published }) => {
-      if (mode === 'host') return sum + resourcesOf(snapshot, one).nodes;
-      return one.running > 0 || inUse.has(published) ? sum + nodes : sum;
-    }, 0);
-    return addresses && (snapshot.visitors?.weights?.[one.id] ?? addresses);
+    const isCalled = webPortsOf(one).some(({ published }) => one.running > 0 || inUse.has(published));
+    return isCalled ? (snapshot.visitors?.weights?.[one.id] ?? 0) : 0;
   };
   return weightOf(service) / snapshot.services.reduce((sum, one) => sum + weightOf(one), 0);
 }

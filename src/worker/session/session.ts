@@ -59,6 +59,7 @@ type Handlers = {
 };
 
 const loadSheetCalls = () => requiredCode(() => import('./sheet-calls.ts'));
+const loadRoutes = () => requiredCode(() => import('../../stacks/clients/proxied-routes.ts'));
 const loadPlaytests = () => requiredCode(() => import('./playtest-calls.ts'));
 const loadChallenges = () => requiredCode(() => import('./challenge-calls.ts'));
 
@@ -397,8 +398,14 @@ export class Session {
     'trace-command': async (call) => (await loadSheetCalls()).traceCommand(this.#loaded, call),
     'cancel-playtest': async (call) => (await loadPlaytests()).cancel(call),
     'read-import': async (call) => {
-      const { readImport } = await requiredCode(() => import('../../stacks/import/read-import.ts'));
-      return { plan: await readImport(call, this.#platform) };
+      const { tryImport } = await requiredCode(() => import('../../stacks/import/read-import.ts'));
+      const { plan, world } = await tryImport(call, this.#platform);
+      const web = call.plansClients && (await (await loadRoutes()).openingRoutes(world, plan.start, this.#platform));
+      return { plan: { ...plan, ...(web && { web }) } };
+    },
+    'proxied-routes': async () => {
+      const { proxiedRoutes } = await loadRoutes();
+      return { routes: await proxiedRoutes(this.#loaded.travel.shown, this.#loaded.start, this.#platform) };
     },
     'edited-files': async () => {
       const { editedFiles } = await requiredCode(() => import('../terminals/edited-files.ts'));
@@ -471,7 +478,8 @@ export class Session {
     this.#playback?.loaded.leave();
     this.#crashed = null;
     if (!this.#leader) this.#pacer.playing = !(from instanceof TimeTravel);
-    if (clients) startAmbientClients(loaded.travel, { visitors: clients === 'visitors' });
+    if (clients)
+      startAmbientClients(loaded.travel, typeof clients === 'object' ? clients : { visitors: clients === 'visitors' });
     const playback = new Playback(this.#context, loaded);
     this.#playback = playback;
     playback.begin(restored !== null);

@@ -8,8 +8,9 @@
 import type { Micros } from '../../../protocol/events.ts';
 import type { LoadView } from '../../../protocol/network-view.ts';
 import { NO_REQUESTS, type RequestGroup, SLOW_ANSWER } from '../../../protocol/request-history.ts';
+import type { WebRoute } from '../../../protocol/web-route.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { AppRequest, FlowResult, FlowTarget } from '../../runtime/sockets.ts';
+import { type AppRequest, type FlowResult, type FlowTarget, httpGet } from '../../runtime/sockets.ts';
 import type { Visitors } from '../../visitors/visitors.ts';
 import type { FlowRequest, LoadRequest } from '../fabric-api.ts';
 import type { FabricState, Flow, Load } from './flow-state.ts';
@@ -26,11 +27,21 @@ const SAMPLE_INTERVAL: Micros = 4 * SECOND;
 /** Limit on the lists of `AmbientRequests`. */
 const MAX_LISTED = 64;
 
-export type ClientTargets = (current: LoadRequest['targets'], port?: number) => LoadRequest['targets'];
+export type ClientTargets = (
+  current: LoadRequest['targets'],
+  port?: number,
+  web?: LoadRequest['web'],
+) => LoadRequest['targets'];
 
 export type Responder = Pick<RequestGroup, 'service' | 'image' | 'shortage'>;
 
 type Failed = Extract<FlowResult, { ok: false }> | { reason: 'server error' | 'bad answer'; dropped: null };
+
+/** With TLS, the client accepts any certificate. */
+export function loadPayload({ host, path, tls }: Omit<WebRoute, 'port'>): AppRequest {
+  const request = httpGet(host, path);
+  return tls ? { ...request, tls: { serverName: host, trusted: null, nowMs: 0 } } : request;
+}
 
 export class LoadGenerators {
   private readonly kernel: Kernel;
@@ -87,12 +98,20 @@ export class LoadGenerators {
       this.stop(previous.id);
       this.state.loads.delete(previous.id);
     }
-    return { ...request, targets: this.clientTargets(previous?.request.targets ?? []) };
+    const web = request.web ?? previous?.request.web;
+    const successor = { ...request, ...(web && { web }), targets: previous?.request.targets ?? [] };
+    return { ...successor, targets: this.targetsOf(successor) };
+  }
+
+  private targetsOf({ targets, follows, web, rushHour }: LoadRequest): LoadRequest['targets'] {
+    const route = rushHour?.route;
+    const rushed = route ? this.clientTargets(targets).filter(({ port }) => port === route.port) : [];
+    return rushed.length > 0 ? rushed : this.clientTargets(targets, follows, web);
   }
 
   /** Updates the targets of a load that follows the cluster. An unchanged list stays the same object. */
   private followCluster(load: Load): void {
-    const targets = this.clientTargets(load.request.targets, load.request.follows);
+    const targets = this.targetsOf(load.request);
     if (!areSame(targets, load.request.targets)) load.request = { ...load.request, targets };
   }
 
@@ -109,7 +128,7 @@ export class LoadGenerators {
     // Ten times a second is often enough, whatever the rate.
     const isFollowing = load.request.ambient || load.request.follows !== undefined;
     if (isFollowing && load.next % Math.ceil(load.request.perSecond / 10) === 0) this.followCluster(load);
-    const { perSecond, targets, origin, payload, timeout, ambient } = load.request;
+    const { perSecond, targets, origin, timeout, ambient } = load.request;
     const pause = Math.max(SHORTEST_TICK, SECOND / perSecond);
     const batch = Math.max(1, Math.round((perSecond * pause) / SECOND));
     this.rollSecond(load);
@@ -124,7 +143,8 @@ export class LoadGenerators {
     };
     for (let i = 0; i < batch && targets.length > 0; i++) {
       const index = load.next++ % targets.length;
-      if (!(ambient && this.visitors.visit(targets, send))) send(index, targets[index]!, payload);
+      const target = targets[index]!;
+      if (!(ambient && this.visitors.visit(targets, send))) send(index, target, payloadFor(target, load.request));
     }
     this.kernel.schedule(pause, 'flow.load', 'world', id, load.cause);
   }
@@ -256,6 +276,7 @@ export class LoadGenerators {
         targets: load.request.targets,
         ...(load.request.ambient && { ambient: true }),
         ...(load.request.rushHour && { rushHour: load.request.rushHour }),
+        ...(load.request.web && { web: load.request.web }),
         running,
         sent,
         answered,
@@ -273,6 +294,11 @@ export class LoadGenerators {
       };
     });
   }
+}
+
+function payloadFor({ port }: FlowTarget, { payload, rushHour, web }: LoadRequest): AppRequest {
+  const route = rushHour?.route?.port === port ? rushHour.route : web?.find((one) => one.port === port);
+  return route ? loadPayload(route) : payload;
 }
 
 function areSame(a: LoadRequest['targets'], b: LoadRequest['targets']): boolean {

@@ -5,12 +5,14 @@ import { type FormEvent, type JSX, useEffect, useId, useRef } from 'react';
 import type { LeftOut } from '../../../protocol/import.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { Button } from '../../components/button.tsx';
+import { fieldClass } from '../../components/control-classes.ts';
+import { Checkbox } from '../../components/fields.tsx';
 import { NameList, type NameRow } from '../../components/name-list.tsx';
 import { useDialog } from '../../state/dialog.ts';
 import { AssumptionList } from './assumption-list.tsx';
 import { Differences } from './differences.tsx';
 import { FormFooter } from './form-footer.tsx';
-import { backToOpen, chooseStack, confirmImport, type Source, useImport } from './import-state.ts';
+import { backToOpen, chooseMerging, chooseStack, confirmImport, type Source, useImport } from './import-state.ts';
 import { useOpen } from './open-state.ts';
 
 export function ImportForm(): JSX.Element {
@@ -30,6 +32,7 @@ export function ImportForm(): JSX.Element {
   return (
     <form onSubmit={submit}>
       {source && <SourceSummary source={source} />}
+      <NameField />
       {plan && <Review plan={plan} />}
       <FormFooter failure={failure} hint={activity || hint}>
         <Button onClick={backToOpen}>{t`Back`}</Button>
@@ -44,7 +47,9 @@ export function ImportForm(): JSX.Element {
 /** Says what was read and from where, and lets the user choose among several stacks. */
 function SourceSummary({ source: { files, name, host, stacks, skipped = [] } }: { source: Source }): JSX.Element {
   const stack = useImport((state) => state.stack);
+  const merges = useImport((state) => state.merges);
   const group = useId();
+  const further = stacks[stack ?? 0]?.slice(1).join(', ');
   const read = plural(Object.keys(files).length, { one: '# file', other: '# files' });
   const origin = host ?? name;
   const list = skipped.join('; ');
@@ -70,13 +75,50 @@ function SourceSummary({ source: { files, name, host, stacks, skipped = [] } }: 
           </div>
         </fieldset>
       )}
+      {further && (
+        <div className="mt-2">
+          <Checkbox checked={merges} onChange={(isOn) => void chooseMerging(isOn)} className="gap-2 phone:min-h-11">
+            {t`Merge ${further}`}
+          </Checkbox>
+          <p className="pl-6 text-small text-t2">{t`docker stack deploy reads only the files that you name with -c.`}</p>
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** Stays while a name is refused, so that it can be corrected. */
+function NameField(): JSX.Element | null {
+  const name = useImport(({ stackName, plan }) => stackName ?? plan?.start.imported?.name);
+  const [id, hintId] = [useId(), useId()];
+  if (name === undefined) return null;
+  const prefix = `${name.trim()}_`;
+  return (
+    <div className="my-2 flex flex-wrap items-center gap-x-2">
+      <label htmlFor={id} className="font-[650]">{t`Stack name`}</label>
+      <input
+        id={id}
+        required
+        maxLength={61}
+        autoCapitalize="none"
+        autoComplete="off"
+        spellCheck={false}
+        aria-describedby={hintId}
+        value={name}
+        onChange={({ target }) => useImport.setState({ stackName: target.value })}
+        className={`${fieldClass} h-8 w-64 max-w-full font-mono phone:h-11`}
+      />
+      <p id={hintId} className="w-full text-small text-t2 wrap-anywhere">
+        {t`Each service's name begins with “${prefix}”. Your files may rely on that.`}
+      </p>
     </div>
   );
 }
 
 function Review({ plan: { start, notes, leftOut } }: { plan: ImportPlan }): JSX.Element {
   const choices = useImport((state) => state.choices);
-  const { name, stackFiles = [], assumptions = [] } = start.imported ?? {};
+  const { stackFiles = [], assumptions = [] } = start.imported ?? {};
+  const name = useImport(({ stackName }) => stackName?.trim()) || start.imported?.name;
   const from = stackFiles.join(' + ');
   return (
     <>

@@ -1,7 +1,7 @@
 /** The steps of an import: take a source, choose one of its stacks, review the plan, open it. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import type { ImportRequest } from '../../../protocol/import.ts';
+import { type ImportRequest, isOverrideName } from '../../../protocol/import.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { applyRequestedView } from '../../actions/requested-view.ts';
 import type { ReadFiles } from '../../components/read-files.ts';
@@ -27,12 +27,16 @@ interface ImportState {
   source: Source | null;
   /** The index in `source.stacks`. Null if that is empty. */
   stack: number | null;
+  /** Whether the stack's further files are merged into its first. */
+  merges: boolean;
+  /** Null until the user changes the name. */
+  stackName: string | null;
   plan: ImportPlan | null;
   choices: Choices;
 }
 
 const unplanned = { plan: null, choices: {} };
-const blank: ImportState = { ...unplanned, text: '', source: null, stack: null };
+const blank: ImportState = { ...unplanned, text: '', source: null, stack: null, merges: true, stackName: null };
 
 export const useImport = create<ImportState>()(() => blank);
 const { getState: get, setState: set } = useImport;
@@ -68,10 +72,12 @@ export function backToOpen(): void {
 }
 
 function request(): ImportRequest {
-  const { text, source, stack, choices } = get();
-  const stackFiles = stack === null ? undefined : source?.stacks[stack];
+  const { text, source, stack, merges, stackName, choices } = get();
+  const stackFiles = stack === null ? undefined : source?.stacks[stack]?.slice(0, merges ? undefined : 1);
   return {
     choices,
+    skipsOverride: !merges,
+    ...(stackName !== null && { stackName: stackName.trim() }),
     ...(source && { files: source.files, onlyUsed: true }),
     ...(source?.name && { name: source.name }),
     ...(stackFiles ? { stackFiles } : { text }),
@@ -96,27 +102,41 @@ function show(plan: ImportPlan): false {
   return false;
 }
 
-/** Text opens at once if there is nothing to tell about it. */
+/** Text opens at once if there is nothing to tell or to choose. */
 export async function importText(text: string, signal: AbortSignal): Promise<unknown> {
   set({ text });
   const plan = await review(signal);
-  return plan.notes.length > 0 || plan.start.imported?.assumptions.length ? show(plan) : open(plan, []);
+  const hasChoices = plan.needsName || plan.start.imported?.assumptions.length;
+  return plan.notes.length > 0 || hasChoices ? show(plan) : open(plan, []);
 }
 
 /** `text` is a stack file that needs the files, or describes the swarm for theirs, or is empty. */
 export async function importFiles(read: ReadFiles, text: string, signal: AbortSignal): Promise<false> {
   const list = read.skipped.join('; ');
   if (Object.keys(read.files).length === 0) throw new Error(t`Skipped: ${list}.`);
-  set({ text, source: { ...read, stacks: [] }, stack: null });
-  const plan = await review(signal);
+  set({ text, source: { ...read, stacks: [] }, stack: null, merges: false });
+  // A stack file may be incomplete without its override. If it is refused with it too, that refusal is shown.
+  const plan = await review(signal).catch(() => {
+    signal.throwIfAborted();
+    set({ merges: true });
+    return review(signal);
+  });
   const stacks = plan.candidates ?? [];
-  set({ source: { ...read, stacks }, stack: stacks.length > 0 ? 0 : null });
+  const merges = (plan.start.imported?.stackFiles.length ?? 0) > 1;
+  set({ source: { ...read, stacks }, stack: stacks.length > 0 ? 0 : null, merges });
   return show(plan);
 }
 
+const reviewAgain = (): Promise<void> => run('', (signal) => review(signal).then(show));
+
 export function chooseStack(stack: number): Promise<void> {
-  set({ stack });
-  return run('', (signal) => review(signal).then(show));
+  set({ stack, merges: !get().source?.stacks[stack]?.slice(1).some(isOverrideName) });
+  return reviewAgain();
+}
+
+export function chooseMerging(merges: boolean): Promise<void> {
+  set({ merges });
+  return reviewAgain();
 }
 
 async function fetchAndReview(addresses: readonly string[], name: string | null, signal: AbortSignal) {
@@ -152,7 +172,8 @@ export async function importLinkedStack(): Promise<void> {
 /** Opens the reviewed plan, with the user's choices. */
 export const confirmImport = (plan: ImportPlan): Promise<void> =>
   run(t`Importing…`, async (signal) => {
-    const chosen = Object.keys(get().choices).length > 0 ? await readPlan(request()) : plan;
+    const { choices, stackName } = get();
+    const chosen = Object.keys(choices).length > 0 || stackName !== null ? await readPlan(request()) : plan;
     signal.throwIfAborted();
     await open(chosen, plan.notes);
   });

@@ -32,7 +32,7 @@ export const useLastImport = create<LastImport>()(() => ({
 }));
 
 export const readPlan = async (request: ImportRequest): Promise<ImportPlan> =>
-  (await call({ call: 'read-import', ...request })).plan;
+  (await call({ call: 'read-import', ...request, plansClients: true })).plan;
 
 /** Plans the import of a running stack again, with the saved edits to its files, and `rewritten` over those. */
 export async function readPlanAgain(
@@ -49,11 +49,11 @@ export async function readPlanAgain(
 
 /** `seenNotes` is null if the user has reviewed nothing. */
 export async function openPlan(
-  { start, command, notes, leftOut }: ImportPlan,
+  { start, command, notes, leftOut, web }: ImportPlan,
   seenNotes: readonly string[] | null,
   host?: string,
 ): Promise<void> {
-  await loadScenario(start, { clients: true });
+  await loadScenario(start, { clients: web ? { web } : false });
   if (command) {
     const deployment = endOf(start.hosts[0]!.name, command);
     useFailureTest.setState({ deployment });

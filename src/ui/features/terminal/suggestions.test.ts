@@ -55,6 +55,26 @@ describe('suggested commands', () => {
     expect(suggestions(snapshot, host, selection).slice(0, 3)).toContainEqual(expect.stringContaining(command));
   });
 
+  it('neither curl nor scale a published database', () => {
+    const ports = [{ published: 3307, target: 3306, protocol: 'tcp', mode: 'ingress' }];
+    const db = { ...web, id: 'db', name: 'db', image: 'mysql:8', ports };
+    const site = { ...web, ports: [{ ...ports[0], published: 8080, target: 80 }] };
+    expect(suggestions({ ...steady, services: [db, site] }, 'node1', null)).toEqual([
+      'docker service ls',
+      'docker service scale web=10',
+      'curl localhost:8080',
+    ]);
+    expect(suggestions({ ...steady, services: [db] }, 'node1', 'service:db')).toEqual(['docker service ps db']);
+  });
+
+  it("take the clients' route through a proxy", () => {
+    const ports = [{ published: 80, target: 80, protocol: 'tcp', mode: 'ingress' }];
+    const network = { loads: [{ web: [{ port: 80, host: 'shop.test', path: '/api', tls: false }] }] };
+    expect(suggestions({ ...steady, services: [{ ...web, ports }], network }, 'node1', null)).toContain(
+      "curl -H 'Host: shop.test' localhost/api",
+    );
+  });
+
   it('offer a worker nothing that needs a manager', () => {
     const commands = suggestions(steady, 'node4', null);
     expect(commands).toContain('docker ps');

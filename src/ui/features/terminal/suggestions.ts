@@ -1,9 +1,11 @@
 /** Suggests the commands that are most useful on a host in the cluster's current state. */
 
 import { isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
+import { neighbours } from '../../../diagnosis/facts/load/calls.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
+import { canProxy, isStateless, webPortsOf } from '../../../stacks/clients/service-roles.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { machineNamed, nodeWithId, serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
 import { hasEnded } from '../../views/canvas/task-states.ts';
@@ -31,7 +33,7 @@ export function suggestions(snapshot: Snapshot, hostName: string | null, selecti
       snapshot.quorum ? 'docker-machine ls' : `docker swarm init --advertise-addr ${host.address}`,
       'docker info',
     ];
-  const request = requestTo(service?.ports.length ? service : snapshot.services.find(({ ports }) => ports.length > 0));
+  const request = requestTo(snapshot, [...(service ? [service] : []), ...snapshot.services]);
   if (host.role !== 'manager') return ['docker ps', ...request, 'docker info'];
   // While a story is told, no command follows the leader or the counts, which change from one moment to the next.
   if (isTelling ? story.steps.includes('quorum-lost') : !snapshot.quorum?.leader)
@@ -51,7 +53,8 @@ export function suggestions(snapshot: Snapshot, hostName: string | null, selecti
       : snapshot.services.length > 1
         ? 'docker service ls'
         : 'docker node ls';
-  const scale = service.mode === 'replicated' ? `docker service scale ${service.name}=${service.desired + 4}` : inspect;
+  const scaled = selectedService(snapshot, selection) ?? application(snapshot, service);
+  const scale = isScalable(scaled) ? `docker service scale ${scaled.name}=${scaled.desired + 4}` : inspect;
   return [...new Set([first, scale, ...request])];
 }
 
@@ -88,22 +91,38 @@ function lostHosts(snapshot: Snapshot): Set<string | null> {
   return new Set(snapshot.machines.filter(isLost).map(({ name }) => name));
 }
 
-/** A service in trouble; otherwise the first that publishes a port. */
+/** A service in trouble; otherwise the first with a web port. */
 function serviceOfInterest({ services }: Snapshot): ServiceView | undefined {
   return (
     services.find(
       ({ updateStatus, live, running, desired }) => updateStatus?.state === 'paused' || (live ?? running) < desired,
     ) ??
-    services.find(({ ports }) => ports.length > 0) ??
+    services.find((service) => webPortsOf(service).length > 0) ??
     services[0]
   );
+}
+
+/** A node has each of its own ports only once, so further replicas might wait for one. */
+const isScalable = (service: ServiceView): boolean =>
+  service.mode === 'replicated' && isStateless(service) && !service.ports.some(({ mode }) => mode === 'host');
+
+/** Returns the service that is most worth scaling: the one that a proxy calls, or else this one, or else any that can be. */
+function application(snapshot: Snapshot, service: ServiceView): ServiceView {
+  const called = canProxy(service) ? neighbours(service.id, 'called', snapshot) : [];
+  const behind = snapshot.services.filter(({ id }) => called.includes(id));
+  return [...behind, service, ...snapshot.services].find(isScalable) ?? service;
 }
 
 function selectedNode(snapshot: Snapshot, selection: ObjectRef | null): MachineView | undefined {
   return snapshot.machines.find(({ name, nodeId }) => nodeId !== null && selection === `machine:${name}`);
 }
 
-function requestTo(service: ServiceView | undefined): string[] {
-  const port = service?.ports.find(({ protocol, mode }) => protocol === 'tcp' && mode === 'ingress')?.published;
-  return port === undefined ? [] : [port === 80 ? 'curl localhost' : `curl localhost:${port}`];
+/** Behind a proxy, it takes the route on which the clients reach the application. */
+function requestTo({ network }: Snapshot, services: readonly ServiceView[]): string[] {
+  const port = services.flatMap(webPortsOf).find(({ mode }) => mode === 'ingress')?.published;
+  if (port === undefined) return [];
+  const route = network?.loads.flatMap(({ web = [] }) => web).find((one) => one.port === port && !one.tls);
+  const { host = 'localhost', path = '/' } = route ?? {};
+  const header = host === 'localhost' ? '' : `-H 'Host: ${host}' `;
+  return [`curl ${header}localhost${port === 80 ? '' : `:${port}`}${path === '/' ? '' : path}`];
 }

@@ -1,4 +1,5 @@
 /** The published ports to which the view's buttons send a request to follow. */
+import { NOT_HTTP } from '../../../docker/behaviour/settings.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { takesVotes, type WorkloadInfo } from './workloads.ts';
 
@@ -11,10 +12,14 @@ export interface Entrance {
   readonly takesVotes: boolean;
 }
 
+/** A database's port is offered only if there is no other, because the request is HTTP. */
 export function entrancesOf(workloads: readonly WorkloadInfo[]): Entrance[] {
+  const mayBeHttp = ({ protocol, target }: WorkloadInfo['ports'][number]): boolean =>
+    protocol === 'tcp' && !NOT_HTTP.has(target);
+  const hasHttp = workloads.some(({ ports }) => ports.some(mayBeHttp));
   return workloads.flatMap((workload) =>
     workload.ports
-      .filter(({ protocol }) => protocol === 'tcp')
+      .filter((port) => (hasHttp ? mayBeHttp(port) : port.protocol === 'tcp'))
       .map(({ published, mode }) => ({
         workload,
         port: published,

@@ -5,6 +5,7 @@ import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
+import { webPortsOf } from '../../../stacks/clients/service-roles.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
@@ -87,9 +88,10 @@ export function examplesFor(snapshot: Snapshot): Example[] {
   const [name, free] = [freeNames(snapshot), freePort(snapshot)];
   const dataPort = members[0]?.dataPathPort ?? VXLAN_PORT;
   const vxlanPort = { machine: last, port: dataPort, protocol: 'udp' } as const;
+  const webPorts = snapshot.services.flatMap(webPortsOf).map(({ published }) => published);
   const port = openPorts(snapshot.network)
     .get(manager)
-    ?.find(({ mode, protocol }) => mode === 'ingress' && protocol === 'tcp')?.port;
+    ?.find((open) => open.mode === 'ingress' && open.protocol === 'tcp' && webPorts.includes(open.port))?.port;
   const examples: Example[] = [
     {
       title: t`Routing mesh`,

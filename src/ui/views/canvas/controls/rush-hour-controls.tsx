@@ -1,17 +1,19 @@
 /** The buttons that begin and end a rush hour, and the reasons why one cannot begin. */
 import { t } from '@lingui/core/macro';
 import { TrendingUp } from 'lucide-react';
-import { type JSX, useId, useState } from 'react';
+import { type JSX, useEffect, useId, useState } from 'react';
 import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
-import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import type { ProxiedRoute } from '../../../../protocol/web-route.ts';
 import { rushHourIn } from '../../../actions/quick-actions.ts';
-import { beginRushHour, endRushHour } from '../../../actions/rush-hour.ts';
+import { beginRushHour, endRushHour, findProxiedRoutes } from '../../../actions/rush-hour.ts';
 import {
   costMsOf,
   planRushHour,
-  publishedServices,
   type RushObstacle,
   type RushPlan,
+  type RushTarget,
+  rushTargets,
 } from '../../../actions/rush-plan.ts';
 import { Button } from '../../../components/button.tsx';
 import { AnchoredPopover } from '../../../components/popover.tsx';
@@ -23,11 +25,13 @@ export function RushHourButton({ onDone, className }: { onDone?: () => void; cla
   const isOn = useCluster(({ snapshot }) => rushHourIn(snapshot) !== undefined);
   const [anchor, setAnchor] = useState<Element | null>(null);
   const close = (): void => setAnchor(null);
-  const press = (button: Element): void => {
-    const { snapshot } = useCluster.getState();
-    if (!snapshot) return;
-    const rushHour = rushHourIn(snapshot);
-    const [only, second] = publishedServices(snapshot);
+  const press = async (button: Element): Promise<void> => {
+    const before = useCluster.getState();
+    const rushHour = rushHourIn(before.snapshot);
+    const proxied = rushHour ? [] : await findProxiedRoutes();
+    const { snapshot, sessionNumber } = useCluster.getState();
+    if (!snapshot || sessionNumber !== before.sessionNumber) return;
+    const [only, second] = rushTargets(snapshot, proxied);
     const plan = only && !second && planRushHour(snapshot, only);
     if (rushHour) void endRushHour(rushHour);
     else if (typeof plan === 'object') void beginRushHour(plan);
@@ -44,7 +48,7 @@ export function RushHourButton({ onDone, className }: { onDone?: () => void; cla
           isOn ? t`Lowers the rate again. The replicas stay.` : t`Sends more requests than a service can answer.`
         }
         className={className}
-        onClick={({ currentTarget }) => press(currentTarget)}
+        onClick={({ currentTarget }) => void press(currentTarget)}
       >
         {isOn ? t`End rush hour` : t`Rush hour`}
       </Button>
@@ -59,8 +63,9 @@ export function RushHourButton({ onDone, className }: { onDone?: () => void; cla
 
 export function RushHourChoices({ onDone }: { onDone: () => void }): JSX.Element | null {
   const snapshot = useCluster((state) => state.snapshot);
-  if (!snapshot) return null;
-  const services = publishedServices(snapshot);
+  const proxied = useProxiedRoutes();
+  if (!snapshot || !proxied) return null;
+  const targets = rushTargets(snapshot, proxied);
   return (
     <div className="grid w-64 grid-cols-1 gap-2 text-small">
       {rushHourIn(snapshot) ? (
@@ -68,23 +73,46 @@ export function RushHourChoices({ onDone }: { onDone: () => void }): JSX.Element
           <AssumedCost />
           <RushHourButton onDone={onDone} />
         </>
-      ) : services.length > 0 ? (
-        services.map((service) => <Choice key={service.id} snapshot={snapshot} row={service} onDone={onDone} />)
+      ) : targets.length > 0 ? (
+        targets.map((target) => <Choice key={target.service.id} snapshot={snapshot} target={target} onDone={onDone} />)
       ) : (
         <p className="text-t2">
           {hasNoRunningManager(snapshot)
             ? planText('no-leader')
-            : t`Rush hour needs a service with a published TCP port.`}
+            : t`Rush hour needs a service with a published web port.`}
         </p>
       )}
     </div>
   );
 }
 
-function Choice({ snapshot, row, onDone }: { snapshot: Snapshot; row: ServiceView; onDone: () => void }): JSX.Element {
+/** Returns null until the routes are known. They are found again when the number of running services changes. */
+function useProxiedRoutes(): readonly ProxiedRoute[] | null {
+  const [routes, setRoutes] = useState<readonly ProxiedRoute[] | null>(null);
+  const running = useCluster(({ snapshot }) => snapshot?.services.filter((service) => service.running > 0).length);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a service that starts may be a proxy's application.
+  useEffect(() => {
+    let isCurrent = true;
+    void findProxiedRoutes().then((found) => isCurrent && setRoutes(found));
+    return () => {
+      isCurrent = false;
+    };
+  }, [running]);
+  return routes;
+}
+
+function Choice({
+  snapshot,
+  target,
+  onDone,
+}: {
+  snapshot: Snapshot;
+  target: RushTarget;
+  onDone: () => void;
+}): JSX.Element {
   const id = useId();
-  const plan = planRushHour(snapshot, row);
-  const service = row.name;
+  const plan = planRushHour(snapshot, target);
+  const service = target.service.name;
   const begin = (): void => {
     if (typeof plan === 'object') void beginRushHour(plan);
     onDone();
@@ -111,7 +139,7 @@ function planText(plan: RushPlan | RushObstacle): string {
   if (plan === 'no-task') return t`The service has no running task.`;
   if (plan === 'no-leader') return t`Rush hour updates the service, which needs a quorum and a leader.`;
   if (plan === 'too-fast') return t`The service can answer more than the clients can send.`;
-  const { perSecond, costMs } = plan;
+  const { arriving: perSecond, costMs } = plan;
   return t`${perSecond} req/s, assuming ${costMs} ms of CPU each`;
 }
 

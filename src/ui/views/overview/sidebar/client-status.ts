@@ -21,7 +21,7 @@ export function clientStatus(snapshot: Snapshot, history: RequestHistory): Statu
   const sending = loads.filter(({ running, targets }) => running && targets.length > 0);
   if (sending.length === 0 && loads.every(({ inFlight }) => inFlight === 0)) {
     if (!hasPorts && !hasNoRunningManager(snapshot)) return { tone: 'plain', text: t`No service has a port` };
-    return { tone: 'plain', text: loads.some(({ running }) => running) ? t`Nothing to call` : t`No steady traffic` };
+    return { tone: 'plain', text: loads.some(({ running }) => running) ? t`Nothing to call` : t`Clients are off` };
   }
   const failure = failureText(history, loads, now, windowOf(sending));
   if (failure) return { tone: 'bad', text: failure };

@@ -33,7 +33,7 @@ export function RequestCounters(): JSX.Element | null {
       <span className={`whitespace-nowrap ${failed > 0 ? 'font-semibold text-t1' : ''}`}>{t`${failed} failed`}</span>
       {waiting > 0 ? ', ' : ' '}
       <span className="whitespace-nowrap">
-        {waiting > 0 ? t`${waiting} waiting` : isInStep ? t`in this step` : t`so far`}
+        {waiting > 0 ? t`${waiting} waiting` : isInStep ? t`in this step` : isSending ? t`so far` : t`earlier`}
       </span>
     </p>
   );

@@ -1,0 +1,49 @@
+/** Finds the requests that reach the applications behind a cluster's proxies, by trying them on a copy. */
+import type { ServiceView } from '../../protocol/snapshot.ts';
+import type { Start } from '../../protocol/start.ts';
+import type { ProxiedRoute, WebRoute } from '../../protocol/web-route.ts';
+import { SECOND, Trial, type TrialPlatform } from '../../sandbox/copy/trial.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
+import { CURRENT } from '../failure-test/criteria.ts';
+import { findRoutes } from '../failure-test/routes.ts';
+import { canProxy, isDataStore, mayHaveProxy, webPortsOf } from './service-roles.ts';
+
+/** The user waits for the probes, so there are fewer than in the failure test. */
+const CRITERIA = { ...CURRENT, mostAddresses: 20 };
+const LONGEST_START_SECONDS = 60;
+/** Traefik reads the services this often. */
+const DISCOVERY = 15 * SECOND;
+
+export const proxiedRoutes = (world: World, start: Start, platform: TrialPlatform): Promise<ProxiedRoute[]> =>
+  routesIn(Trial.of(world, platform), start);
+
+/** Returns the `web` of the clients that a newly imported cluster opens with, or null if they would have nothing to call. */
+export async function openingRoutes(world: World, start: Start, platform: TrialPlatform): Promise<WebRoute[] | null> {
+  const snapshot = world.snapshot();
+  const found = mayHaveProxy(snapshot) ? await routesIn(await started(Trial.of(world, platform)), start) : [];
+  const routes = found.map(({ route }) => route);
+  if (routes.length === 0 && snapshot.services.flatMap(webPortsOf).length === 0) return null;
+  return routes.filter((route) => route === routes.find(({ port }) => port === route.port));
+}
+
+async function started(trial: Trial): Promise<Trial> {
+  const isStarting = (): boolean => trial.world.snapshot().services.some(({ running, desired }) => running < desired);
+  for (let seconds = 0; seconds < LONGEST_START_SECONDS && isStarting(); seconds += 5) await trial.advance(5 * SECOND);
+  await trial.advance(DISCOVERY);
+  return trial;
+}
+
+async function routesIn(trial: Trial, { files = {} }: Start): Promise<ProxiedRoute[]> {
+  const services = new Map(trial.world.snapshot().services.map((service) => [service.id, service]));
+  const routes = await findRoutes(trial, Object.values(files), CRITERIA);
+  return routes.flatMap(({ serviceId: proxy, port, host, path, tls, dialled }) => {
+    const application = applicationIn([proxy, ...dialled.keys()].flatMap((id) => services.get(id) ?? []))?.id;
+    return application && application !== proxy ? { route: { port, host, path, tls }, proxy, application } : [];
+  });
+}
+
+/** `chain` holds the services in the order in which a request reached them. A web server at its end is the application. */
+function applicationIn(chain: readonly ServiceView[]): ServiceView | undefined {
+  const programs = chain.filter((service, index) => index === 0 || !isDataStore(service));
+  return programs.find((service) => !canProxy(service)) ?? programs.at(-1);
+}

@@ -1,0 +1,21 @@
+/** Tells from a snapshot which services clients can use, which pass their requests on, and which can be scaled. */
+import { isWebPort } from '../../docker/web-port.ts';
+import { imageKind } from '../../images/kinds/image-kind.ts';
+import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+
+const WEB_SERVER = /(^|\/)(nginx|httpd|caddy)[^/]*$/;
+
+export const webPortsOf = ({ ports }: ServiceView): ServiceView['ports'] =>
+  ports.filter(({ protocol, published, target }) => protocol === 'tcp' && published > 0 && isWebPort(target));
+
+export const canProxy = ({ image }: ServiceView): boolean => imageKind(image) === 'proxy' || WEB_SERVER.test(image);
+
+/** Returns true if a published service may pass requests on to another. Only a request can tell whether it does. */
+export const mayHaveProxy = ({ services }: Snapshot): boolean =>
+  services.length > 1 && services.some((service) => service.ports.length > 0 && canProxy(service));
+
+export const isDataStore = ({ image }: ServiceView): boolean => ['database', 'queue'].includes(imageKind(image));
+
+/** A single task with a volume may keep data there, which further replicas would not share. */
+export const isStateless = (service: ServiceView): boolean =>
+  !isDataStore(service) && !(service.desired <= 1 && service.mounts?.some(({ type }) => type === 'volume'));
