@@ -64,7 +64,7 @@ test('after one kill too many, the lesson says so and restores the cluster', asy
 test('Show me restores the cluster first if it has to @long', async ({ swarm }) => {
   const lesson = await openKillStep(swarm, () => powerOff(swarm, 'node2'));
   await lesson.button('Show me').click();
-  await expect(lesson.region).toContainText(`would not have worked from where you were. ${RESTORED}`, RESTORING);
+  await expect(lesson.region).toContainText(`is shown from the start of the step. ${RESTORED}`, RESTORING);
   await lesson.advanceUntilDone();
   expect(await swarm.machine('node1')).toMatchObject({ power: false });
 });

@@ -160,6 +160,7 @@ export const MOMENTS = {
   templates: asked(['template'], ...create("--name api --replicas 2 --hostname 'api-{{.Task.Slot}}' nginx:1.26")),
   'granted-secret': asked(['grant', 'store', 'mount'], ...DATABASE),
   'desired-state': asked(['desired', 'cores'], { advance: 1 }),
+  'container-ids': asked(['id'], { advance: 1 }),
   'mutual-tls': asked(['certificate', 'trust'], { advance: 3 }),
   'join-tokens': {
     ...asked(

@@ -6,6 +6,7 @@ import type { JSX } from 'react';
 import { plainText } from '../../../course/format/blocks.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { foulText } from '../../../course/format/puzzle-rules.ts';
+import { carriedQuestion } from '../../../course/steps/verdict.ts';
 import { Button } from '../../components/button.tsx';
 import { nextStep } from '../../player/play/lesson-state.ts';
 import { useObstacle } from '../../player/play/obstacle-store.ts';
@@ -33,6 +34,9 @@ export default function LessonBar(): JSX.Element {
   const obstacle = useObstacle((state) => (isCurrent ? state.obstacle : null));
   const moves = useLesson(({ watched }) => (step?.puzzle && isCurrent && !watched.foul ? watched.moves : undefined));
   const isDone = useLesson(canContinue) && step?.goals !== undefined;
+  const hasVerdict = useLesson(({ lesson, stepIndex }) =>
+    Boolean(step?.predict ?? (lesson && carriedQuestion(lesson, stepIndex))),
+  );
   const open = (): void => showGuide();
   return (
     <div
@@ -54,13 +58,8 @@ export default function LessonBar(): JSX.Element {
       </button>
       {/* The feedback on a prediction must not be skipped. */}
       {isDone && (
-        <Button
-          variant="primary"
-          size="large"
-          onClick={step.predict ? open : nextStep}
-          className="h-auto! rounded-card!"
-        >
-          {step.predict ? t`See the answer` : t`Next`}
+        <Button variant="primary" size="large" onClick={hasVerdict ? open : nextStep} className="h-auto! rounded-card!">
+          {hasVerdict ? t`See the answer` : t`Next`}
         </Button>
       )}
     </div>

@@ -68,6 +68,6 @@ function Warning({ obstacle: { isCertain, symptoms, remedy } }: { obstacle: Obst
 }
 
 function reasonText(reason: RestoreReason): string {
-  if (reason === 'solution') return t`The solution would not have worked from where you were.`;
+  if (reason === 'solution') return t`The solution is shown from the start of the step.`;
   return reason === 'restart' ? t`Going back in time was not enough.` : '';
 }

@@ -51,7 +51,7 @@ export function Balancer({ balancer, box, picked, measure }: Props): JSX.Element
   // One backend of many would say nothing, unless it is the request's.
   const shown = part.length === 1 && rows.length > 1 && !picked ? [] : part;
   const rest = rows.length - shown.length;
-  const count = plural(rest, { one: '# task', other: '# tasks' });
+  const count = plural(rest, { one: 'to # task', other: 'to # tasks' });
   const address = addressText(balancer);
   const title = t`Load balancer`;
   // Without a title, the numbers at least get their service's name.
@@ -84,7 +84,7 @@ export function Balancer({ balancer, box, picked, measure }: Props): JSX.Element
         ))}
         {rest > 0 && (
           <li className="text-t2">
-            {shown.length > 0 ? `+${rest}` : (fittingWords([count], room + WIDTH.pointer, ruler) ?? `×${rest}`)}
+            {shown.length > 0 ? `+${rest}` : (fittingWords([count], room + WIDTH.pointer, ruler) ?? `→ ${rest}`)}
           </li>
         )}
       </ol>

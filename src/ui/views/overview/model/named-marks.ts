@@ -28,7 +28,7 @@ export function namedMarks(snapshot: Snapshot, events: readonly TraceEvent[], as
   }
   const isSessionNew = nodes.length > 1 && isNew('node.joined') && isIntroduced('heartbeat');
   if ((asked.session ?? asked['node-heartbeat']) !== undefined || isSessionNew)
-    named.push({ mark: 'node-heartbeat', text: t`heartbeats in, tasks out` });
+    named.push({ mark: 'node-heartbeat', text: t`heartbeats to the leader, tasks back` });
   return named;
 }
 
