@@ -113,10 +113,10 @@ test('differences are marked in every view, on both sides @long', async ({ swarm
   await expect(panel(swarm)).toBeVisible();
   await page.evaluate(() => window.swarmscope.time.pause());
   const frame = await otherSide(swarm);
-  // The port differs on all five nodes: ingress opens it everywhere, host mode only on the three with a task.
+  // Ingress opens the port and has a load balancer on all five nodes. Host mode opens it only on the three with a task.
   await swarm.view('Network').click();
   await expect(line(swarm, 'Port 80')).toHaveText(['open on every node', /^node\d, node\d, node\d \(host mode\)$/]);
-  await expect.poll(() => marks(page)).toBe(5);
+  await expect.poll(() => marks(page)).toBe(10);
   await expect.poll(() => marks(frame)).toBe(3);
 
   await panel(swarm).getByRole('checkbox', { name: 'Apply my actions to both sides' }).uncheck();

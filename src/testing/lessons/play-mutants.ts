@@ -84,7 +84,8 @@ async function problemOf(
   if (hint) return null;
   if (!hasFailed && !seen.some(Boolean)) return 'It is refused without an error, a note or a hint.';
   await playActions(player, solution.slice(actions.findIndex((action, index) => action !== solution[index])));
-  if (!(await isCompleted(player, seconds)))
+  // A queue has grown meanwhile, so the correction gets as long as any solution.
+  if (!(await isCompleted(player)))
     return player.state.hint ? null : 'The corrected commands do not complete the step, and no hint appears.';
   // Playing on takes most of the time, and is needless if the mistake has left nothing behind.
   if (specsOf(player.world.snapshot()) === specs) return null;
