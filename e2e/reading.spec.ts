@@ -107,9 +107,9 @@ test.describe('offline', () => {
 });
 
 test('a term is defined in place, and Ctrl+K searches @long', async ({ page }) => {
-  await page.goto('./read/leader-dies.html#step-4');
-  await page.locator('#step-4').getByRole('link', { name: 'quorum' }).click();
-  await expect(page.locator('#step-4').getByText('The majority of managers')).toBeInViewport();
+  await page.goto('./read/leader-dies.html#step-1');
+  await page.locator('#step-1').getByRole('link', { name: 'quorum' }).click();
+  await expect(page.locator('#step-1').getByText('The majority of managers')).toBeInViewport();
   await page.keyboard.press('Control+k');
   await page.keyboard.type('nextIndex');
   await page.getByRole('link', { name: /Stepping back/ }).click();

@@ -78,8 +78,8 @@ function numberAt(layout: WiredLayout, { kind, way, network }: RequestStep): Poi
   const balancer = kind === 'balance' && end.is === 'balancer' ? layout.cards.get(end.machine)?.balancer : undefined;
   if (balancer?.network !== network) return undefined;
   const { x, y, w, h } = balancer.box;
-  // On its side, the node's button is above it.
-  return { x: x + w - 8, y: layout.isSideways ? y + h + 4 : y - 4 };
+  // Buttons stand above it.
+  return { x: x + w - 4, y: y + h + 6 };
 }
 
 function placeHint(place: Place, caller: Place): string {
