@@ -21,7 +21,7 @@ import type { Exchange, Handshake, Place, RequestStep } from '../../../../protoc
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../../state/followed.ts';
 import { shortener } from '../task-names.ts';
-import { endName, hostName, ownedAddress, proxyList, relayText } from './request-names.ts';
+import { endName, hostName, ownedAddress, placedName, proxyList, relayText } from './request-names.ts';
 import { badAnswerText, dropText, keptConnectionText, routeText } from './route-text.ts';
 import { answerText, dropIn, isInferred, lookupOf, placeName } from './step-labels.ts';
 
@@ -166,8 +166,10 @@ const skipsBalancer = ({ reused, flow }: Exchange): boolean =>
   reused !== null && flow.hops.some(({ room }) => room === 'ipvs');
 
 /** Traefik quotes with backticks, which would end the caption's code span. */
+const asCode = (rule: string): string => rule.replaceAll('`', '"');
+
 function ruleText(written: string): string {
-  const rule = written.replaceAll('`', '"');
+  const rule = asCode(written);
   return t`The proxy's rule \`${rule}\` has matched.`;
 }
 
@@ -306,23 +308,22 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   );
   const others = listOf([...new Set(reached)].filter((one) => !relayed.includes(one)));
   const kept = skipsBalancer(request) ? keptConnectionText() : '';
-  const rest =
-    othersText(others, relay, snapshot) ||
-    (request.reused ? kept : routeText(snapshot, routeOf(snapshot, flow)).explanation);
   const rule = exchanges.findLast(({ cause, rule }) => cause === 0 && rule)?.rule;
+  const rest =
+    othersText(others, relay, rule, snapshot) ||
+    (request.reused ? kept : routeText(snapshot, routeOf(snapshot, flow)).explanation);
   return {
-    ...say(
-      lead,
-      delayText(exchanges, 0, snapshot) || rest,
-      rule ? ruleText(rule) : '',
-      isCut ? t`Further calls are not shown.` : '',
-    ),
+    ...say(lead, delayText(exchanges, 0, snapshot) || rest, isCut ? t`Further calls are not shown.` : ''),
     isAlarming: isRejected(request),
   };
 }
 
-function othersText(others: string, relay: Exchange['relay'], snapshot: Snapshot): string {
+function othersText(others: string, relay: Exchange['relay'], written: string | undefined, snapshot: Snapshot): string {
   if (!relay) return others && t`The request also involved ${others}.`;
   const proxies = proxyList(relay.slice(0, -1), snapshot);
+  if (written && relay.length === 2 && !others) {
+    const [proxy, rule] = [placedName(relay[0]!, snapshot), asCode(written)];
+    return t`The request went through the proxy ${proxy}, whose rule \`${rule}\` has matched.`;
+  }
   return others ? t`The request went through ${proxies}, and also involved ${others}.` : relayText(relay, snapshot);
 }
