@@ -10,10 +10,8 @@ test('the caption adds nodes to a full cluster, and then gives them tasks', asyn
   await swarm.run('node1', 'docker service update -d --label-add swarmscope.cpu=6s web');
   await swarm.advance(30);
   await expect(caption).toContainText('More replicas cannot fix that');
-  await page.getByRole('button', { name: /^Add \d nodes$/ }).click();
+  await page.getByRole('button', { name: /^Add \d nodes and scale$/ }).click();
   await swarm.advanceUntil('the nodes have joined', ({ nodes }) => nodes.length >= 10);
-  await swarm.advance(5);
-  await page.getByRole('button', { name: /^Scale to/ }).click();
-  await swarm.advance(10);
+  await swarm.advance(20);
   await expect(caption).toContainText('tasks of web now keep up');
 });

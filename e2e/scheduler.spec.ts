@@ -70,7 +70,7 @@ test('a partition has its wall and its way back, and a decision that is over has
   await page.evaluate(() => window.swarmscope.fault('partition', 'node1', ['node4']));
   await swarm.advance(70);
   await expect(stage.getByText(/^web\.\d was assigned at \d:\d\d$/)).toBeVisible();
-  const restore = stage.getByRole('button', { name: 'Restore all links' });
+  const restore = page.getByRole('button', { name: 'Restore all links' });
   for (const size of [{ width: 1366, height: 650 }, phoneSize]) {
     await page.setViewportSize(size);
     await expect(stage.locator('[data-island]')).toHaveCount(2);
