@@ -10,8 +10,6 @@ import { references } from './reference-figures.ts';
 const RUNS = 9;
 const WAITING = 1000;
 const OPERATIONS = 300_000;
-/** Millions per second on a quiet machine. */
-const QUIET_RATE = 5.3;
 
 export const calibration: Section = {
   name: 'yardstick',
@@ -33,14 +31,6 @@ export const calibration: Section = {
     },
   ],
 };
-
-/**
- * Returns true if `tookMs`, scaled to a quiet machine, is below `limitMs`. A faster machine does not get a shorter
- * limit.
- */
-export function isWithin(tookMs: number, limitMs: number): boolean {
-  return tookMs < limitMs || (tookMs * Math.max(...rates(3))) / QUIET_RATE < limitMs;
-}
 
 function rates(runs: number): number[] {
   return repeat(runs, () => {

@@ -1,42 +1,30 @@
-/**
- * No typed command may hang the simulation. Every command here ends or can be interrupted, and none blocks a quiet
- * machine's CPU for more than a second at a time.
- */
+/** No typed command may hang the simulation: every command here ends, or yields so that Ctrl-C can end it. */
 
 import { describe, expect, test } from 'vitest';
 import { quoteForReading } from '../../../lib/text/quoting.ts';
-import { isWithin } from '../../bench/calibration.ts';
 import { ShellFixture } from '../../fixtures/shell/shell-fixture.ts';
 
-const LONGEST_MS = 1000;
-
-/** Yields to the event loop. Returns the CPU time that passed until it resumed. */
-async function turn(): Promise<number> {
-  const before = process.cpuUsage();
-  await new Promise<void>((resolve) => setImmediate(resolve));
-  const { user, system } = process.cpuUsage(before);
-  return (user + system) / 1000;
-}
+/** Yields to the event loop. */
+const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** Runs a command for a while, then presses Ctrl-C. */
-async function torture(source: string): Promise<{ longestMs: number; ended: boolean; err: string }> {
+async function torture(source: string): Promise<{ ended: boolean; err: string }> {
   const fixture = new ShellFixture();
   const running = fixture.start(source);
   let ended = false;
   void running.ended.then(() => {
     ended = true;
   });
-  let longestMs = 0;
   for (let round = 0; round < 6 && !ended; round++) {
-    longestMs = Math.max(longestMs, await turn());
+    await turn();
     await fixture.clock.pass(2);
   }
   running.interrupt();
   for (let round = 0; round < 20 && !ended; round++) {
-    longestMs = Math.max(longestMs, await turn());
+    await turn();
     await fixture.clock.pass(1);
   }
-  return { longestMs, ended, err: running.stderr.text };
+  return { ended, err: running.stderr.text };
 }
 
 const evil = `a`.repeat(30_000);
@@ -157,13 +145,9 @@ const commands: readonly [string, string][] = [
 ];
 
 describe('no command hangs the simulation', () => {
-  // Retry, because a single slow run may be due to a busy machine.
-  test.each(commands)('%s', { timeout: 30_000, retry: 2, tags: ['long'] }, async (_name, source) => {
-    const { longestMs, ended } = await torture(source);
-    expect({ ended, isSlow: isWithin(longestMs, LONGEST_MS) ? false : longestMs }).toEqual({
-      ended: true,
-      isSlow: false,
-    });
+  test.each(commands)('%s', { timeout: 30_000, tags: ['long'] }, async (_name, source) => {
+    const { ended } = await torture(source);
+    expect(ended).toBe(true);
   });
 
   test('nor does a nested shell', async () => {

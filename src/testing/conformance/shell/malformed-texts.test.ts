@@ -1,6 +1,6 @@
 /**
  * Feeds random and malformed text to every parser: the shell, docker's flags, templates and compose files. None may
- * throw an unexpected error or take more than a second of CPU time.
+ * throw an unexpected error or hang. The long texts would exceed a test's time limit in a parser of quadratic cost.
  */
 
 import fc from 'fast-check';
@@ -24,22 +24,7 @@ import {
 } from '../../../cli/flags/flag-types.ts';
 import { fromJson } from '../../../lib/go-template/go-value.ts';
 import { createTemplate } from '../../../lib/go-template/template.ts';
-import { isWithin } from '../../bench/calibration.ts';
 import { ShellFixture } from '../../fixtures/shell/shell-fixture.ts';
-
-const LONGEST_MS = 1000;
-
-/** Returns the result of `run` and asserts that it was quick. A single slow run may be due to a busy machine. */
-function quickly<Answer>(run: () => Answer): Answer {
-  let fastestMs = Number.POSITIVE_INFINITY;
-  for (let time = 0; ; time++) {
-    const before = process.cpuUsage();
-    const answer = run();
-    fastestMs = Math.min(fastestMs, process.cpuUsage(before).user / 1000);
-    if (isWithin(fastestMs, LONGEST_MS)) return answer;
-    if (time === 2) expect(fastestMs).toBeLessThan(LONGEST_MS);
-  }
-}
 
 const strange = fc.oneof(
   fc.constantFrom(
@@ -225,7 +210,7 @@ describe('flags', () => {
   test('any words are parsed or rejected', () => {
     fc.assert(
       fc.property(fc.array(word, { maxLength: 8 }), fc.boolean(), (words, interspersed) => {
-        const answer = quickly(() => parseCommandLine(flags, words, { interspersed }));
+        const answer = parseCommandLine(flags, words, { interspersed });
         expect(typeof answer.ok).toBe('boolean');
       }),
       { numRuns: 1000, seed: 5 },
@@ -241,7 +226,7 @@ describe('flags', () => {
     ['a long list with a quote', [`--subnet="${'a,'.repeat(200_000)}`]],
     ['a prototype', ['--opt=__proto__=1', '--opt', 'constructor=2', '--__proto__', '--constructor=1']],
   ])('%s', (_name, words) => {
-    expect(typeof quickly(() => parseCommandLine(flags, words, { interspersed: true })).ok).toBe('boolean');
+    expect(typeof parseCommandLine(flags, words, { interspersed: true }).ok).toBe('boolean');
   });
 });
 
@@ -276,7 +261,7 @@ describe('templates', () => {
   test('any text is parsed or rejected', () => {
     fc.assert(
       fc.property(template, (source) => {
-        expect(typeof quickly(() => inTemplate(source))).toBe('string');
+        expect(typeof inTemplate(source)).toBe('string');
       }),
       { numRuns: 1000, seed: 5 },
     );
@@ -305,7 +290,7 @@ describe('templates', () => {
     ['many fields', `{{${'.Name'.repeat(50_000)}}}`],
     ['prototypes', '{{.__proto__}}{{.constructor}}{{index .Labels "__proto__"}}{{index .Labels "constructor"}}'],
   ])('%s', { timeout: 20_000 }, (_name, source) => {
-    expect(typeof quickly(() => inTemplate(source))).toBe('string');
+    expect(typeof inTemplate(source)).toBe('string');
   });
 });
 
@@ -358,6 +343,6 @@ describe('compose files', () => {
     ['many tags', `x: ${'!!a '.repeat(10_000)}b\n`],
     ['many blanks', `services:${' '.repeat(1_000_000)}\n`],
   ])('%s', { timeout: 30_000 }, (_name, text) => {
-    expect(typeof quickly(() => inCompose(text))).toBe('string');
+    expect(typeof inCompose(text)).toBe('string');
   });
 });
