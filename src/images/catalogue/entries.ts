@@ -53,6 +53,8 @@ export interface CatalogueEntry {
   startup?: number;
   /** False if its main port does not speak HTTP. */
   http?: false;
+  /** A port on which its stand-in speaks only TLS, with a self-signed certificate. */
+  tlsPort?: number;
 }
 
 const ENTRY = 'docker-entrypoint.sh';
@@ -117,6 +119,7 @@ const PORTAINER: CatalogueEntry = {
   base: 'scratch',
   run: '/portainer |',
   ports: '8000 9000 9443',
+  tlsPort: 9443,
   volumes: '/data',
   size: 290,
   memory: 24,

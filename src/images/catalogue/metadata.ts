@@ -34,6 +34,7 @@ export interface ImageMetadata {
   memoryBytes: number;
   startup: Micros;
   speaksHttp: boolean;
+  tlsPort: number | undefined;
 }
 
 const MB = 1_000_000;
@@ -129,6 +130,7 @@ function expand(entry: CatalogueEntry): ImageMetadata {
     memoryBytes: (entry.memory ?? 0) * MB,
     startup: seconds(entry.startup ?? 0),
     speaksHttp: entry.http ?? true,
+    tlsPort: entry.tlsPort,
   };
 }
 

@@ -8,6 +8,7 @@ import type { Dependency } from '../../docker/behaviour/settings.ts';
 import type { ContainerConfig } from '../../engine/runtime/container.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
+import { selfSigned } from '../../lib/tls/pem.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
 import { HEALTH_PATH, reportFailure } from './dependency-calls.ts';
 import { RELAY_PORT, relayResponse, socketMounts } from './docker-socket.ts';
@@ -99,7 +100,14 @@ function listen(context: ProgramContext, ports: readonly number[]): void {
   }
 }
 
-function responseTo(context: ProgramContext, { request, peer, port }: IncomingRequest): AppResponse {
+/** On its TLS port, the client itself judges the certificate that comes with the response. */
+function responseTo(context: ProgramContext, incoming: IncomingRequest): AppResponse {
+  if (incoming.port !== metadataFor(context)?.tlsPort) return contentFor(context, incoming);
+  if (!incoming.request.tls) return httpResponse(400, 'Client sent an HTTP request to an HTTPS server.\n');
+  return { ...contentFor(context, incoming), certificate: selfSigned('CN = localhost', context.hostname) };
+}
+
+function contentFor(context: ProgramContext, { request, peer, port }: IncomingRequest): AppResponse {
   const { tag, repository } = imageParts(context);
   const relayed = relayResponse(context, request);
   if (relayed) return relayed;

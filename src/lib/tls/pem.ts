@@ -48,6 +48,12 @@ export function writePem<Kind extends keyof Contents>(kind: Kind, fields: Conten
   return `-----BEGIN ${label}-----\n${lines.join('\n')}\n-----END ${label}-----\n`;
 }
 
+/** Returns a certificate that no client trusts, as a server makes one for itself. `key` identifies its key pair. */
+export function selfSigned(subject: string, key: string): string {
+  const validity = { notBefore: 0, notAfter: Number.MAX_SAFE_INTEGER };
+  return writePem('CERTIFICATE', { subject, issuer: subject, key, signedBy: key, names: [], ...validity });
+}
+
 /** Returns the blocks of one kind in a file, in order. */
 export function readPem<Kind extends keyof Contents>(kind: Kind, file: string): PemBlock<Contents[Kind]>[] {
   const blocks = file.matchAll(new RegExp(`-----BEGIN (?:\\w+ )?${kind}-----([^]*?)-----END [\\w ]+-----`, 'g'));

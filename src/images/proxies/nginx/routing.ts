@@ -173,12 +173,14 @@ function content(context: ProgramContext, visit: Visit): Step {
   const refusal = authenticate(context, visit);
   if (refusal) return refusal;
   const own = visit.scope.slice(visit.scope.findLastIndex(({ name }) => name !== 'if'));
-  const candidates = setting(own, 'try_files').map((word) => expand(context, visit, word));
+  const written = setting(own, 'try_files');
+  const candidates = written.map((word) => expand(context, visit, word));
   const fallback = candidates.pop();
   if (fallback !== undefined) {
-    const found = candidates.find((uri) => {
+    const found = candidates.find((uri, index) => {
       const node = nodeAt(context, fileOf(visit, uri));
-      return node !== null && uri.endsWith('/') === (node.text === null);
+      // Only a slash in the configuration asks for a folder, and not one at the end of `$uri`.
+      return node !== null && written[index]!.endsWith('/') === (node.text === null);
     });
     if (found === undefined)
       return /^=\d+$/.test(fallback)

@@ -10,7 +10,7 @@ import {
   type IncomingRequest,
 } from '../../../engine/runtime/sockets.ts';
 import { parseUrl } from '../../../lib/clients/http.ts';
-import { readPem, writePem } from '../../../lib/tls/pem.ts';
+import { readPem, selfSigned } from '../../../lib/tls/pem.ts';
 import { isFor } from '../../../lib/tls/verify.ts';
 import type { ProxyRoute } from '../../../protocol/proxy-route.ts';
 import { cookieOf, httpDate, logDate } from '../../servers/http-server.ts';
@@ -125,12 +125,7 @@ function certificateFor({ certificates }: Routes, serverName: string): string {
     const leaf = readPem('CERTIFICATE', chain)[0]?.fields;
     return !leaf || isFor(leaf, serverName);
   });
-  const subject = 'CN = TRAEFIK DEFAULT CERT';
-  const validity = { notBefore: 0, notAfter: Number.MAX_SAFE_INTEGER };
-  return (
-    fitting ??
-    writePem('CERTIFICATE', { subject, issuer: subject, key: 'traefik', signedBy: 'traefik', names: [], ...validity })
-  );
+  return fitting ?? selfSigned('CN = TRAEFIK DEFAULT CERT', 'traefik');
 }
 
 /** Answers `/ping`, the insecure API and an entry point's redirection. */
