@@ -150,6 +150,24 @@ describe('scaling from 2 to 30 after the leader has lost power', () => {
     expect((await newTasks()).added).toEqual([28]);
   });
 
+  it('has the first node register 0.7 to 4.3 s after the election, and the last after 3.0 to 7.5 s', async () => {
+    const [first, last] = [[], []];
+    for (const seed of [1, 2, 3, 4, 5]) {
+      const { user } = await withoutLeader(seed);
+      while (!user.world.machines.slice(1).some(({ swarm }) => swarm.manager?.isLeading)) await user.wait(0.01);
+      const elected = user.now;
+      const ready = () => user.world.snapshot().nodes.filter(({ state }) => state === 'ready').length;
+      while (ready() === 5) await user.wait(0.01);
+      while (ready() < 1) await user.wait(0.05);
+      first.push(user.now - elected);
+      while (ready() < 4) await user.wait(0.05);
+      last.push(user.now - elected);
+    }
+    const median = (times) => times.toSorted((a, b) => a - b)[2];
+    expect(median(first)).toSatisfy((seconds) => seconds >= 0.7 && seconds <= 4.3);
+    expect(median(last)).toSatisfy((seconds) => seconds >= 3 && seconds <= 7.5);
+  });
+
   it('spreads them once the nodes are Ready again', async () => {
     const { user, newTasks } = await withoutLeader(1);
     const cut = user.now;
