@@ -37,6 +37,8 @@ export interface TypedRequest {
   readonly caller: string | null;
   /** The HTTP status, else 0. */
   readonly status: number;
+  /** It was an HTTP request, and the server's answer was not HTTP. */
+  readonly isNotHttp?: true;
   readonly handshake?: Handshake;
   /** If a proxy passed on the answer: each container on the way, from that proxy to the one that answered. */
   readonly relay?: readonly HopEnd[];
@@ -103,6 +105,8 @@ export interface Exchange {
   /** If a proxy has passed the request on: the part of its configuration that chose the target. */
   readonly rule?: string;
   readonly handshake?: Handshake;
+  /** It has the meaning of `TypedRequest.isNotHttp`. */
+  readonly isNotHttp?: true;
   /** It has the meaning of `TypedRequest.relay`. */
   readonly relay?: readonly HopEnd[];
   readonly began: Instant;

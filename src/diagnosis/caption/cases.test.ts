@@ -4,7 +4,46 @@ const NODE_REPLACED = ['!power-off node5', 'wait 90'];
 const CRASH_LOOP = [docker('service create -d --name app --constraint node.role==manager alpine false'), 'wait 30'];
 const FIREWALL = ['clients 2', '!port-close node4 4789/udp', 'wait 20'];
 
+/** The application has a cost, and cannot reach its database. */
+const BROKEN_BLOG = [
+  docker('network create -d overlay back'),
+  docker('service create -q --name db --network back -e MYSQL_ROOT_PASSWORD=x mysql:8'),
+  docker('network create -d overlay front'),
+  docker(
+    'service create -q --name app --network front -p 80:80 -l swarmscope.cpu=200ms -e WORDPRESS_DB_HOST=db wordpress',
+  ),
+  'clients 2',
+  'wait 20',
+];
+
 testSentences([
+  {
+    name: 'a fault that fails every request comes before an overload',
+    start: '1+2',
+    moves: [...BROKEN_BLOG, 'clients 7', 'wait 30'],
+    says: /^Requests from app to db/,
+  },
+  {
+    name: 'a firewall comes before the overload that it brings about',
+    start: '1+2',
+    moves: [
+      docker('network create -d overlay n'),
+      docker(
+        'service create -q --name api --network n --replicas 2 --constraint node.role==worker -l swarmscope.cpu=200ms traefik/whoami',
+      ),
+      `node1: echo 'server { listen 80; location / { proxy_pass http://api; } }' | docker config create site -`,
+      docker(
+        'service create -q --name proxy --constraint node.role==manager --network n -p 80:80 --config src=site,target=/etc/nginx/conf.d/default.conf nginx',
+      ),
+      '!port-close node2 4789/udp',
+      'clients 2',
+      'wait 15',
+      'clients 22',
+      'wait 20',
+    ],
+    finding: { code: 'overloaded' },
+    says: /^A firewall on node2/,
+  },
   {
     name: 'a failed request keeps the finding that explains it',
     start: '1+2',

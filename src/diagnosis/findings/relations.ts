@@ -24,6 +24,20 @@ export function yieldsWhileWaiting(finding: Finding, findings: readonly Finding[
   return isBetweenAttempts(finding, findings) || (!isMissed(finding) && findings.some(isMissed));
 }
 
+const LOAD_CODES: readonly string[] = ['overloaded', 'catching-up', 'caught-up'];
+
+/** Returns true if the requests of a loaded service, or of its callers, fail for a reason that more capacity would not remove. */
+export function failsRegardlessOfLoad(load: Finding, findings: readonly Finding[]): boolean {
+  if (!LOAD_CODES.includes(load.code)) return false;
+  const services = [load.subject.name, ...(load.code === 'overloaded' ? load.figures.callers : [])];
+  return findings.some((one) => {
+    if (one.code !== 'requests-failing' || one.severity !== 'problem') return false;
+    const cause = causeOf(one, findings);
+    const hasOtherReason = cause ? !LOAD_CODES.includes(cause.code) : one.figures.reason !== 'timed out';
+    return hasOtherReason && services.some((name) => name === one.subject.name || name === one.figures.from);
+  });
+}
+
 /** A finding about load says whether a change was enough, which matters more than the recap of that change. */
 export function judgesRecap({ id }: Finding, { phase, findings }: StoryView): boolean {
   if (phase.is !== 'recap' || phase.blockedBy || phase.outcome.is === 'quorum') return false;

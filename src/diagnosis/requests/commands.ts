@@ -21,7 +21,7 @@ export const failsHandshake = ({ handshake }: Pick<Exchange, 'handshake'>): bool
 /** Returns true for an answer that is an error: of TLS, an HTTP server, Redis or a database, or in a visitor's eyes. */
 export function isRejected(exchange: Exchange): boolean {
   const { ended } = exchange;
-  if (failsHandshake(exchange) || exchange.flow.isBadAnswer) return true;
+  if (failsHandshake(exchange) || exchange.isNotHttp || exchange.flow.isBadAnswer) return true;
   if (!ended || isProbe(exchange)) return false;
   return ended.status >= 400 || (ended.status === 0 && /^(-|\{"ok":false)/.test(ended.answer));
 }

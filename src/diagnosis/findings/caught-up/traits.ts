@@ -1,3 +1,4 @@
+import { failsRegardlessOfLoad } from '../relations.ts';
 import type { OwnTraits } from '../traits.ts';
 
-export const traits: OwnTraits = { harm: 'requested', told: 'for-recap' };
+export const traits: OwnTraits = { harm: 'requested', told: 'for-recap', yields: failsRegardlessOfLoad };

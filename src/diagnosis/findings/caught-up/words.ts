@@ -2,7 +2,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { Words } from '../../words/findings/words.ts';
 
 export const words: Words<'caught-up'> = ({ subject: { name: service }, figures: { tasks } }) => ({
-  symptom: t`${service} has recovered.`,
+  symptom: t`${service} has caught up.`,
   cause: plural(tasks, {
     one: 'The backlog is gone, and its task keeps up.',
     other: 'The backlog is gone, and its # tasks keep up.',

@@ -17,7 +17,7 @@ test('the first screen goes from overload to recovery, and says each thing once'
     'web gets 36 requests a second and can answer 30. It needs more replicas, and Swarm does not add them by itself.',
     'web gets 36 requests a second and can answer 35. 7 tasks are still not enough.',
     '10 tasks of web now keep up. The old ones still have to work off their queues.',
-    'web has recovered. The backlog is gone, and its 10 tasks keep up.',
+    'web has caught up. The backlog is gone, and its 10 tasks keep up.',
   ]);
 });
 

@@ -1,16 +1,16 @@
-import { judgesRecap } from '../relations.ts';
+import type { Finding } from '../../../protocol/finding.ts';
+import { failsRegardlessOfLoad, judgesRecap } from '../relations.ts';
 import type { OwnTraits } from '../traits.ts';
 
 export const traits: OwnTraits = {
   harm: 'requests',
   outranksStory: judgesRecap,
-  // An overload ends and begins again with each task that is replaced, whereas the finding about that lasts.
-  yields: ({ subject }, findings) =>
-    findings.some(
-      (one) =>
-        one.code === 'unhealthy' &&
-        one.subject.id === subject.id &&
-        one.figures.isOverloaded &&
-        one.figures.stopped > 0,
-    ),
+  yields: (finding, findings) => isStoppedAsUnhealthy(finding, findings) || failsRegardlessOfLoad(finding, findings),
 };
+
+/** An overload ends and begins again with each task that is replaced, whereas the finding about that lasts. */
+const isStoppedAsUnhealthy = ({ subject }: Finding, findings: readonly Finding[]): boolean =>
+  findings.some(
+    (one) =>
+      one.code === 'unhealthy' && one.subject.id === subject.id && one.figures.isOverloaded && one.figures.stopped > 0,
+  );

@@ -37,7 +37,7 @@ function symptomOf(service: string, figures: OverloadFigures): string {
   if (figures.arriving <= figures.capacity) return t`${service} has no CPU time to spare, so its backlog stays.`;
   if (queue) return t`${service} gets ${arriving} items a second and can process ${capacity}.`;
   return isLocal
-    ? t`A ${service} task on ${node} gets ${arriving} requests a second and can answer ${capacity}.`
+    ? t`A task of ${service} on ${node} gets ${arriving} requests a second and can answer ${capacity}.`
     : t`${service} gets ${arriving} requests a second and can answer ${capacity}.`;
 }
 

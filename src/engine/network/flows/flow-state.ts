@@ -290,3 +290,6 @@ export const isReused = ({ askedAt, openedAt, title }: Flow): boolean => askedAt
 export function endText(protocol: Transport, address: string, port: number): string {
   return protocol === 'icmp' ? address : `${address}:${port}`;
 }
+
+/** Returns true if the flow's HTTP request got an answer in another protocol, as it does from a database. */
+export const isNotHttp = ({ title }: Flow, status: number): boolean => title !== '' && status === 0;

@@ -18,7 +18,7 @@ import { withoutIds } from '../../../protocol/task-slot.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { FlowResult } from '../../runtime/sockets.ts';
 import type { NodeNetwork } from '../node-network.ts';
-import { endText, type Flow } from './flow-state.ts';
+import { endText, type Flow, isNotHttp } from './flow-state.ts';
 import { viewOf } from './packets.ts';
 import { relayOf } from './relays.ts';
 import { earlierLookup, type TypedRequests } from './typed-requests.ts';
@@ -123,6 +123,7 @@ export class RequestTap {
     const relay = result.ok && relayOf(asked, status);
     this.update(id, ({ flow }) => ({
       ...(relay && { relay }),
+      ...(result.ok && isNotHttp(asked, status) && { isNotHttp: true as const }),
       ...(hello && result.ok && { handshake: { hello, certificate: result.response.certificate } }),
       ended: { ...this.instant(), failure, status, answer: body.slice(0, MAX_ANSWER_LENGTH) },
       flow: {

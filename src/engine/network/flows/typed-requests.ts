@@ -6,7 +6,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { FlowOrigin, FlowView, Hop } from '../../../protocol/network-view.ts';
 import { LOOKUP_FLOW, LOOP_GAP, type TypedRequest } from '../../../protocol/request-story.ts';
 import type { AppResponse, ResolveResult } from '../../runtime/sockets.ts';
-import { type Flow, isReused } from './flow-state.ts';
+import { type Flow, isNotHttp, isReused } from './flow-state.ts';
 import { hopRuleText } from './hop-text.ts';
 import { EMPTY_HEADER, viewOf } from './packets.ts';
 import { relayOf } from './relays.ts';
@@ -41,6 +41,7 @@ export function noteTyped(typed: TypedRequests, flow: Flow, outcome: AppResponse
     },
     caller: flow.ends?.from?.container ?? null,
     status,
+    ...(isAnswered && isNotHttp(flow, status) && { isNotHttp: true as const }),
     ...(relay && { relay }),
     ...(skipsBalancer && { skipsBalancer }),
     ...(flow.hello &&

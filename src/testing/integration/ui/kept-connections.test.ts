@@ -73,6 +73,8 @@ describe('the Browser', () => {
     const first = await load();
     for (let reload = 0; reload < 5; reload++) expect(await load()).toBe(first);
     expect(await caption()).toMatch(/^All 6 requests went to one container.*shared one connection/);
+    // The Browser has no cache, so each of its reloads bypasses it.
+    for (let reload = 0; reload < 2; reload++) expect(await load(useBrowser.getState().reload)).toBe(first);
     await wait(30);
     expect(await load()).toBe(first);
     expect(await caption()).toContain('balances connections, not requests');
@@ -160,5 +162,21 @@ describe('a followed request to a proxy', () => {
     const { response, flow } = await pending;
     expect(response.status).toBe(200);
     expect(await recapOf({ flow, sentAt })).toContain(`rule \`${rule}\``);
+    await run('curl -s -H "Host: shpo.test" node2:8000');
+    expect(await caption()).toMatch(/the proxy's own answer, and it has a route for shop\.test/);
+  });
+});
+
+describe('a web client that calls a database', () => {
+  test.each([
+    ['-e MYSQL_ROOT_PASSWORD=x mysql:8', 3306],
+    ['-e POSTGRES_PASSWORD=x postgres', 5432],
+    ['redis', 6379],
+  ])('is told that %s does not speak HTTP', async (image, port) => {
+    await run(`docker service create --name db -p ${port}:${port} ${image}`);
+    await wait(40);
+    await run(`curl -s node1:${port}; true`);
+    expect(await caption()).toMatch(/^db\.1.* does not speak HTTP on this port/);
+    expect(await recapOf((await call({ call: 'typed-request' })).typed.ref)).toContain('does not speak HTTP');
   });
 });

@@ -229,8 +229,14 @@ export function handshakeText({ certificate }: Handshake, server: string): Capti
   return { ...say(t`The TLS handshake with ${server} fails.`, reason), isAlarming: true };
 }
 
+export const notHttpText = (server: string): CaptionText => ({
+  ...say(t`${server} does not speak HTTP on this port.`, t`The network works, but this server needs its own client.`),
+  isAlarming: true,
+});
+
 function replyText({ step, exchange }: Followed, sender: string, receiver: string): CaptionText {
   if (failsHandshake(exchange)) return handshakeText(exchange.handshake!, sender);
+  if (exchange.isNotHttp) return notHttpText(sender);
   if (isProbe(exchange)) return say(t`${sender} accepted the connection.`, t`Its port is open.`);
   const answer = answerText(exchange);
   const back = step.exchange === 0 ? t`The reply takes the same way back.` : t`${receiver} gets this error.`;
@@ -284,7 +290,8 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   const first = server ? nameOfPlace(server, snapshot) : hostName(snapshot, flow);
   const relayed = (relay ?? []).map((one) => containerTitle(one, shortener(snapshot.services, 0)));
   const name = relayed.at(-1) ?? first;
-  if (failsHandshake(request) || isProbe(request)) return replyText(followedAt(story, 0), name, '');
+  if (failsHandshake(request) || request.isNotHttp || isProbe(request))
+    return replyText(followedAt(story, 0), name, '');
   const [took, answer] = [spanText(ended.at - began.at), answerText(request)];
   const lead =
     ended.status >= 400

@@ -2,16 +2,18 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { failsHandshake } from '../../../../diagnosis/requests/commands.ts';
-import { routeOf } from '../../../../diagnosis/requests/route.ts';
+import { portOf } from '../../../../diagnosis/requests/names.ts';
+import { siteOf } from '../../../../diagnosis/requests/proxy-routes.ts';
+import { type Route, routeOf } from '../../../../diagnosis/requests/route.ts';
 import { containerTitle, onNode } from '../../../../diagnosis/words/names.ts';
 import { type CaptionText, listOf, say } from '../../../../diagnosis/words/wording.ts';
 import type { HopEnd } from '../../../../protocol/connection-view.ts';
 import { LOOKUP_FLOW, LOOP_FROM, type RequestRef, type TypedRequest } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { shortener } from '../task-names.ts';
-import { hostName, placedName, proxyList, relayText } from './request-names.ts';
+import { endName, hostName, placedName, proxyList, relayText } from './request-names.ts';
 import { answeredText, keptConnectionText, routeText } from './route-text.ts';
-import { handshakeText, lookupText } from './step-caption.ts';
+import { handshakeText, lookupText, notHttpText } from './step-caption.ts';
 
 const MOST_NAMED = 6;
 
@@ -20,7 +22,7 @@ export const mostTelling = ({ ref, run }: TypedRequest): RequestRef =>
   (run.count >= LOOP_FROM && run.lastFailed) || ref;
 
 export function typedCaption(
-  { ref, flow, caller, status, run, handshake, relay, skipsBalancer }: TypedRequest,
+  { ref, flow, caller, status, run, handshake, relay, skipsBalancer, isNotHttp }: TypedRequest,
   snapshot: Snapshot,
 ): CaptionText {
   const [hop] = flow.hops;
@@ -30,17 +32,34 @@ export function typedCaption(
   if (ref.flow === LOOKUP_FLOW && hop?.answer)
     return lookupText(sender ? containerTitle(sender) : hop.machine, hop, snapshot);
   if (handshake && failsHandshake({ handshake })) return handshakeText(handshake, hostName(snapshot, flow));
-  if (run.count >= LOOP_FROM && run.answers.length > 0 && flow.target.protocol !== 'icmp')
+  if (run.count >= LOOP_FROM && run.answers.length > 0 && !isNotHttp && flow.target.protocol !== 'icmp')
     return spreadText(run, snapshot);
   if (relay) return relayedText(relay, status, snapshot);
   const route = routeOf(snapshot, { ...flow, serverError: status >= 400 ? status : undefined });
   const task = route.task && { ...route.task, name: shorten(route.task.name) };
+  if (isNotHttp) return notHttpText(task ? endName(task) : hostName(snapshot, flow));
   const { lead, explanation } = routeText(snapshot, { ...route, task }, sender && containerTitle(sender, shorten));
+  // HAProxy answers 503 if no rule chooses a backend.
+  const isUnrouted = status === 404 || status === 503;
   const isKept = skipsBalancer && route.status === 'answered';
   return {
-    ...say(lead, isKept ? keptConnectionText() : explanation),
+    ...say(lead, (isUnrouted && otherSitesText(route, snapshot)) || (isKept ? keptConnectionText() : explanation)),
     isAlarming: route.status === 'failed' || status >= 400,
   };
+}
+
+/** Names the host names and paths for which a proxy has a route, after it has answered by itself. */
+function otherSitesText({ delivery }: Route, { machines }: Snapshot): string {
+  const proxy = machines.flatMap(({ containers }) => containers).find(({ id }) => id === delivery?.container);
+  const port = Number(portOf(delivery?.after.dst ?? ''));
+  const names = new Set(proxy?.routes?.filter((route) => route.port === port).map(siteOf));
+  names.delete('');
+  if (names.size === 0) return '';
+  const sites = listOf([...names]);
+  return plural(names.size, {
+    one: `That is the proxy's own answer, and it has a route for ${sites}.`,
+    other: `That is the proxy's own answer, and it has routes for ${sites}.`,
+  });
 }
 
 function relayedText(relay: readonly HopEnd[], status: number, snapshot: Snapshot): CaptionText {
