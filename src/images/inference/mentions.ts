@@ -30,7 +30,7 @@ const NOT_AN_ADDRESS =
 const HOST_SETTING =
   /^(.*?)(?:HOSTS?|HOST_?NAMES?|(?<=^|_)(?:SERVERS?|SERVER_NAMES?|ADDRS?|ADDRESS(?:ES)?|URLS?|URIS?|ENDPOINTS?|BROKERS?|SEEDS|NODES|CONTACT_POINTS|UPSTREAM|IP))(_\d+)?$/;
 /** These name the service itself, or a product. */
-const NOT_A_HOST_SETTING = /^(HOSTNAME|SERVER_NAME|(WEB|APP|HTTP)_?SERVER)$|(^|_)V_?HOST$|GHOST$/;
+const NOT_A_HOST_SETTING = /^(HOSTNAME|SERVER_NAME|(WEB|APP|HTTP)_?SERVER)$|(^|_)(V_?HOST|GHOST)$/;
 
 const URL = /\b([a-z][a-z0-9+.-]{0,30}):\/\/(?:[^\s/]*@)?([\w.:,-]+)(\/[\w./~-]*)?/gi;
 /** `host:port` as a word or an item of a list, also after `user@` and in Go's `tcp(host:port)`. */

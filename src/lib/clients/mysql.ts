@@ -50,22 +50,24 @@ function readArguments(io: ClientIo, args: readonly string[]): { values: Record<
   return { values, operands };
 }
 
-export const mysql: Client<MysqlState> = {
-  name: 'mysql',
+const sqlClient = (name: string): Client<MysqlState> => ({
+  name,
   start(io, args) {
     const { values, operands } = readArguments(io, args);
     const query = values.e ?? io.stdin.trim();
-    if (query !== '') return ask(io, 'mysql', { D: operands[0] ?? '', ...values }, query);
+    if (query !== '') return ask(io, name, { D: operands[0] ?? '', ...values }, query);
     return refuse(io, 'swarmscope: the prompt of mysql is not simulated. Pass a statement with -e.', 1);
   },
   answered: print,
-};
+});
+
+export const mysql = sqlClient('mysql');
 
 const UPTIME = "SHOW STATUS LIKE 'Uptime'";
 
 /** Supports `ping`, `status`, `version`, `password NEW` and `create DATABASE`. */
-const mysqladmin: Client<MysqlState & { verb: string }> = {
-  name: 'mysqladmin',
+const adminClient = (name: string): Client<MysqlState & { verb: string }> => ({
+  name,
   start(io, args) {
     const { values, operands } = readArguments(io, args);
     const [verb = '', operand = ''] = operands;
@@ -76,12 +78,12 @@ const mysqladmin: Client<MysqlState & { verb: string }> = {
       password: `ALTER USER USER() IDENTIFIED BY '${operand.replaceAll("'", "''")}'`,
       create: `CREATE DATABASE ${operand}`,
     };
-    if (Object.hasOwn(queries, verb)) return { ...ask(io, 'mysqladmin', values, queries[verb]!), verb };
+    if (Object.hasOwn(queries, verb)) return { ...ask(io, name, values, queries[verb]!), verb };
     const note = `swarmscope: mysqladmin has only these commands here: ${Object.keys(queries).join(', ')}`;
     if (!/^(ext|proc|var)/.test(verb)) return refuse(io, note, 1);
     // A command that only reads still tells a health check whether the server answers.
     io.write('stderr', `${note}\n`);
-    return { ...ask(io, 'mysqladmin', values, ''), verb };
+    return { ...ask(io, name, values, ''), verb };
   },
   answered(io, state, _token, result) {
     const answer = answerOf(state, result);
@@ -89,14 +91,14 @@ const mysqladmin: Client<MysqlState & { verb: string }> = {
       const error = (typeof answer === 'string' ? answer : mysqlError(answer)).replace(/^.*?: /, '');
       // A server that denies access is running, which is all that `ping` asks.
       const code = state.verb === 'ping' && result.ok ? 0 : 1;
-      return void refuse(io, `mysqladmin: connect to server at '${state.host}' failed\nerror: '${error}'`, code);
+      return void refuse(io, `${name}: connect to server at '${state.host}' failed\nerror: '${error}'`, code);
     }
     if (state.verb === 'ping') io.write('stdout', 'mysqld is alive\n');
     else if (state.verb === 'status' || state.verb === 'version')
       io.write('stdout', `Uptime: ${answer.rows[0]?.[1] ?? 0}  Threads: 2  Slow queries: 0\n`);
     io.exit(0);
   },
-};
+});
 
 /** MariaDB's `healthcheck.sh`. Simplified: each of its tests passes once the server accepts connections. */
 const healthcheck: Client<MysqlState> = {
@@ -110,10 +112,10 @@ const healthcheck: Client<MysqlState> = {
 
 /** The other clients in the images of MySQL and MariaDB. */
 export const mysqlTools = [
-  mysqladmin,
+  adminClient('mysqladmin'),
   healthcheck,
-  { ...mysql, name: 'mariadb' },
-  { ...mysqladmin, name: 'mariadb-admin' },
+  sqlClient('mariadb'),
+  adminClient('mariadb-admin'),
 ] as readonly Client[];
 
 function ask(io: ClientIo, name: string, values: Readonly<Record<string, string>>, query: string): MysqlState {
@@ -126,7 +128,7 @@ function ask(io: ClientIo, name: string, values: Readonly<Record<string, string>
     batch: values.t === undefined && ((values.B ?? values.s) !== undefined || !io.isTerminal),
     headless: (values.N ?? values.s) !== undefined,
   };
-  if (values.p)
+  if (values.p && name.startsWith('mysql'))
     io.write('stderr', `${name}: [Warning] Using a password on the command line interface can be insecure.\n`);
   const isSocket = state.host === 'localhost' && values.P === undefined;
   const port = isSocket ? Number(io.readFile(MYSQL_SOCKET)) || state.port : state.port;

@@ -48,6 +48,7 @@ describe('calls', () => {
       f: 'command: [serve, --db-host, store, "--api=http://c:9000/v1"]',
       g: 'depends_on: [store, a]',
       h: 'command: [sh, -c, "migrate-it && start-it --db-url=postgres://u:secret@store/app"]',
+      i: 'environment: [PGHOST=store, GHOST=a]',
     };
     const services = Object.entries(forms).map(([name, form]) => [name, `{image: acme/${name}-app, ${form}}`]);
     expect(arrows(await deployed({ ...Object.fromEntries(services), store: STORE }))).toEqual([
@@ -63,6 +64,7 @@ describe('calls', () => {
       's_g: depends_on names a',
       's_g: depends_on names store',
       's_h: --db-url names store:5432',
+      's_i: PGHOST names store:5432',
     ]);
   });
 

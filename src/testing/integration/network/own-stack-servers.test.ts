@@ -24,3 +24,15 @@ it('Portainer speaks TLS on 9443, with a certificate that it has signed itself',
   expect((await user.run('node1', 'curl -sS https://node1:9443')).screen).toContain('curl: (60)');
   expect(await user.ok('node1', 'curl -sk https://node1:9443')).toContain('This is a stand-in');
 });
+
+it.each([
+  ['mysql:8', 'mysql', true],
+  ['mariadb', 'mariadb', false],
+])('of the clients in %s, only that of MySQL warns of a password', async (image, client, warns) => {
+  const user = swarmOf(1, 0);
+  await user.ok('node1', `docker run -d --name db -e MYSQL_ROOT_PASSWORD=x ${image}`);
+  await user.wait(40);
+  const screen = await user.ok('node1', `docker exec db ${client} -uroot -px -e 'SHOW DATABASES'`);
+  expect(screen).toContain('information_schema');
+  expect(screen.includes('[Warning] Using a password')).toBe(warns);
+});
