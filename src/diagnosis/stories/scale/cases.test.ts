@@ -3,6 +3,16 @@ import { DATABASE, docker, LONG_JOB, testSentences } from '../../../testing/fixt
 
 testSentences([
   {
+    name: 'long names of deployed services are counted',
+    start: '1+2',
+    moves: [
+      "node1: echo 'services: {frontend: {image: nginx}, backend: {image: nginx}}' > stack.yml",
+      'node1: docker stack deploy -c stack.yml polyglot-cloud-migration',
+      'wait 10',
+    ],
+    says: /^2 services were deployed/,
+  },
+  {
     name: 'one command scales two services',
     start: 'voting-app',
     moves: [docker('service scale -d vote=4 worker=0'), 'wait 30'],

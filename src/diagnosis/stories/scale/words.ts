@@ -44,8 +44,12 @@ function desiredText(changes: readonly ServiceChange[]): string {
   return plural(to, { one: `${services} should have # replica.`, other: `${services} should have # replicas.` });
 }
 
+/** A longer list of names would take a second line of the headline. */
+const LONGEST_LIST = 60;
+
 export function scaleRecap({ services: changes, started, file }: Outcome<'service'>): CaptionText {
-  const services = listOf(changes.map(({ name }) => name));
+  const [names, count] = [listOf(changes.map(({ name }) => name)), changes.length];
+  const services = count > 1 && names.length > LONGEST_LIST ? t`${count} services` : names;
   const [{ from, to } = { from: null, to: null }] = changes;
   const isScaled = changes.length === 1 && from !== null && to !== null;
   const lead = isScaled

@@ -25,7 +25,7 @@ const timed = (viewer) =>
 
 test('an outage that never ends has no duration', async () => {
   const viewer = await play(['node1'], 'drupal');
-  expect(entries(viewer)[1].chapters.map(({ label }) => label)).toContain('No leader');
+  expect(entries(viewer)[1].chapters.map(({ label }) => label)).toContain('Leadership ends');
   expect(timed(viewer)).toEqual([]);
 });
 

@@ -49,7 +49,7 @@ function plainLabels(step: ChapterStep, nodes: readonly string[]): Labels {
     down: [node ? t`${node} marked Down` : t`Marked Down`, t`Down`],
     rescheduled: [t`Tasks rescheduled`, t`New tasks`, t`Tasks`],
     'quorum-lost': [t`Quorum lost`, t`Failure`],
-    'no-leader': [t`No leader`],
+    'no-leader': [t`Leadership ends`, t`Leader`],
     'changes-refused': [t`Changes refused`, t`Refused`],
     'still-serving': [t`Containers keep running`, t`Still running`],
     'nothing-runs': [t`Nothing runs`],

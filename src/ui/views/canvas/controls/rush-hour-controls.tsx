@@ -1,4 +1,5 @@
 /** The buttons that begin and end a rush hour, and the reasons why one cannot begin. */
+
 import { t } from '@lingui/core/macro';
 import { TrendingUp } from 'lucide-react';
 import { type JSX, useEffect, useId, useState } from 'react';
@@ -19,6 +20,7 @@ import { Button } from '../../../components/button.tsx';
 import { AnchoredPopover } from '../../../components/popover.tsx';
 import { singlePress } from '../../../components/single-press.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { useShortNames } from '../task-names.ts';
 
 /** Acts at once, unless there is a service to choose or a reason to give. */
 export function RushHourButton({ onDone, className }: { onDone?: () => void; className?: string }): JSX.Element {
@@ -112,7 +114,7 @@ function Choice({
 }): JSX.Element {
   const id = useId();
   const plan = planRushHour(snapshot, target);
-  const service = target.service.name;
+  const service = useShortNames()(target.service.name);
   const begin = (): void => {
     if (typeof plan === 'object') void beginRushHour(plan);
     onDone();
