@@ -1,4 +1,4 @@
-/** The order of the course. Each lesson is the file `course/LANGUAGE/ID.md`. */
+/** The order of the course: its chapters and learning paths. Each lesson is the file `course/LANGUAGE/ID.md`. */
 import { t } from '@lingui/core/macro';
 import { FIRST_LESSON } from './first-lesson.ts';
 
@@ -122,7 +122,7 @@ export const outline: readonly Chapter[] = [
   },
 ];
 
-/** These keep the order of the outline, by which commands fade, and rely on no other lesson. */
+/** The lessons of the core path. They rely on no others, and keep the outline's order, which `steps/fading.ts` uses. */
 const ESSENTIALS: readonly string[] = [
   FIRST_LESSON,
   'init-and-join',
@@ -138,7 +138,7 @@ const ESSENTIALS: readonly string[] = [
   'shop',
 ];
 
-/** Essentials was released without these, so whoever has completed all the others has completed it. */
+/** The lessons that were added to Essentials later. Whoever has completed all the others has still completed it. */
 export const LATER_ESSENTIALS: readonly string[] = ['rush-hour'];
 export const FIRST_ESSENTIALS: readonly string[] = ESSENTIALS.filter((id) => !LATER_ESSENTIALS.includes(id));
 
@@ -155,7 +155,7 @@ function track(title: string, chapterIds: readonly string[]): Path {
   return { title, chapters };
 }
 
-/** Essentials, then the optional tracks that build on it. Each lesson is on exactly one path, so its id decides what follows it. */
+/** Essentials, then the optional tracks. Each lesson is on exactly one path, so its id decides what follows it. */
 export const paths: readonly Path[] = [
   { title: t`Essentials`, chapters: [{ id: 'essentials', title: t`Essentials`, lessons: ESSENTIALS }] },
   track(t`Services and scheduling`, ['why', 'services', 'scheduling']),
@@ -165,7 +165,7 @@ export const paths: readonly Path[] = [
   track(t`Raft exercises`, ['puzzles']),
 ];
 
-/** Returns the lessons that one builds on: those before it on its path, after Essentials. Returns null if it is on no path. */
+/** Returns a lesson's prerequisites: Essentials, and those before it on its path. Null if it is on no path. */
 export function lessonsBefore(id: string): string[] | null {
   const path = paths.map(({ chapters }) => chapters.flatMap(({ lessons }) => lessons)).find((ids) => ids.includes(id));
   if (!path) return null;

@@ -1,4 +1,4 @@
-/** Gives goals and events the meaning that they had in the student's release. */
+/** Lets the grader replay a result from an old release: goals and events get the meaning that they had then. */
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { TrialCheck } from '../format/check.ts';
@@ -12,7 +12,7 @@ interface AsRecorded {
   event(event: TraceEvent, snapshot: Snapshot): TraceEvent;
 }
 
-/** The result serves one replay. */
+/** Returns the adapter for this engine version. It has state, so each replay needs a new one. */
 export function asRecordedBy(engine: number): AsRecorded {
   if (engine > LAST_LENIENT_VERSION) return { check: (check) => check, event: (event) => event };
   const connections = new SeparateConnections();

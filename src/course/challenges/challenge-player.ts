@@ -1,4 +1,4 @@
-/** Applies a student's recorded inputs to the prepared cluster of a challenge, and watches the goals meanwhile. */
+/** Replays a student's recorded inputs on the cluster of a graded challenge, and evaluates the goals meanwhile. */
 
 import type { Micros } from '../../protocol/events.ts';
 import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
@@ -13,7 +13,7 @@ import { asRecordedBy } from './as-recorded.ts';
 
 type Typed = Extract<RecordedInput, { kind: 'typed' }>;
 
-/** The intervals between two looks at the goals. A close look is as frequent as in `npm run lesson`. */
+/** The microseconds between two evaluations of the goals. `close` is as frequent as in `npm run lesson`. */
 const INTERVAL = { close: 200_000, distant: 5_000_000 } as const;
 /** Virtual seconds after which a command that is run again for its output gets Ctrl-C. */
 const COMMAND_SECONDS = 30;
@@ -34,7 +34,7 @@ export interface Run {
 const goalsUse = ({ goals = [] }: Step, ...fields: string[]): boolean =>
   goals.some(({ check }) => usesAny(check, fields));
 
-/** Returns true if the goals depend on states that can pass between two distant looks. */
+/** Returns true if the goals depend on brief states, which the `distant` interval could miss. */
 export const needsCloseLook = (step: Step): boolean => goalsUse(step, 'ever', 'held');
 
 /** Plays the whole run. Returns the goals when they were first all met, or else at the end. */
@@ -46,7 +46,7 @@ export async function playChallenge(step: Step, run: Run, isClose: boolean): Pro
   const typed = run.inputs.filter((input) => input.kind === 'typed');
   const outputs = goalsUse(step, 'printed') ? new Outputs(sandbox) : null;
   const end = moments.at(-1)!;
-  // A fault can end a state at once that the student's page has seen.
+  // The goals are also evaluated just before each fault, which can end a state that the student's page has seen.
   const looks = [...moments, ...run.inputs.flatMap(({ kind, at }) => (kind === 'fault' ? [at - 1] : []))];
   const slices = new Slices(platform, run.onProgress, end - world.now, run.inputs);
   const playTo = (until: Micros): boolean => {
@@ -57,7 +57,7 @@ export async function playChallenge(step: Step, run: Run, isClose: boolean): Pro
   let met: StepState | null = null;
   let now = world.now;
   do {
-    // A command is taken up just before its time, when none of its own inputs has been applied.
+    // A command is noted just before its time, when none of the inputs that it causes has been applied.
     while (typed[0] && typed[0].at <= now + 1) {
       const input = typed.shift()!;
       watch.noteCommand(input.host, input.command);
@@ -78,10 +78,10 @@ export async function playChallenge(step: Step, run: Run, isClose: boolean): Pro
   return met ?? watch.state;
 }
 
-/** A recording holds no output, which anybody could write. Each command is run again on a copy of the cluster. */
+/** Reproduces the output of commands on a copy of the cluster. A recording stores none, since it could be forged. */
 class Outputs {
   readonly #sandbox: Sandbox;
-  /** It has the variables and files that the earlier commands have left. */
+  /** The runner of the previous command, with the shell variables and files that earlier commands have left. */
   #runner: CommandRunner;
 
   constructor(sandbox: Sandbox) {

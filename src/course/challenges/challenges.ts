@@ -1,4 +1,4 @@
-/** Begins graded challenges, and replays their recordings. It builds each challenge's cluster once for a whole class. */
+/** Starts graded challenges for students, and replays their recordings for the grader. Each cluster is built once. */
 
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
@@ -21,11 +21,11 @@ import { needsCloseLook, playChallenge } from './challenge-player.ts';
 import { type PreparedChallenge, prepareChallenge } from './prepare-challenge.ts';
 import { sealOf, takeoverIn } from './record-challenge.ts';
 
-/** The number of prepared clusters that are kept. */
+/** The size of the cache of prepared clusters. */
 const MOST_PREPARED = 40;
-/** A seal is tried with fewer hints than this. The teacher's copy may have lost some that the student saw. */
+/** The hint count is recovered by trying each number below this against the recording's seal (`sealOf`). */
 const MOST_HINTS = 100;
-/** On a changed engine, the goals may be met this much later than recorded. */
+/** On a changed engine, the goals may be met this many microseconds later than recorded. */
 const GRACE = 30_000_000;
 
 interface Played {
@@ -94,7 +94,7 @@ export class Challenges {
     const steered = () => prepareChallenge(challenge, this.#platform, onProgress, saved.outcome);
     let played = exact && isExact ? exact : await play(await steered(), 'by time');
     if (!isExact && !mustBeExact && !played.state.done && recording.metAt !== undefined) {
-      // Steering shifts the random streams, so a goal's trial may break a tie differently than it did for the student.
+      // Imposing the recorded decisions shifts the random streams, so a goal's trial may break a tie differently.
       const unsteered = await play(prepared, 'by time');
       if (unsteered.state.done) played = unsteered;
     }
@@ -118,7 +118,9 @@ export class Challenges {
     };
   }
 
-  /** Looks at the goals rarely, which is fast, and plays the run again with a close look only if that can change the verdict. */
+  /**
+   * Replays a run with rare goal checks, which is fast, and again with frequent ones if that can change the verdict.
+   */
   async #play(
     { step }: Challenge,
     prepared: PreparedChallenge,

@@ -31,7 +31,7 @@ import { TrialPlayer } from '../trials/trials.ts';
 
 export interface PreparedChallenge {
   start: Start;
-  /** These led from the scenario to the checkpoint. */
+  /** The inputs that led from the scenario to the checkpoint. */
   inputs: readonly RecordedInput[];
   checkpoint: WorldCheckpoint;
   files: SavedFiles;
@@ -40,7 +40,7 @@ export interface PreparedChallenge {
 /** Virtual seconds that an earlier step's goals may take after its solution. The lesson then goes on without them. */
 const TIMEOUT_SECONDS = 90;
 
-/** With `decisions`, ids, elections and placements follow a run that another release has recorded. */
+/** Plays the setup and the earlier steps. `decisions` imposes the ids, elections and placements of a recorded run. */
 export async function prepareChallenge(
   challenge: Challenge,
   platform: SandboxPlatform,
@@ -70,7 +70,7 @@ export async function prepareChallenge(
   return { start, inputs: recording.inputs, checkpoint: world.checkpoint(), files: sandbox.runner.changedFiles() };
 }
 
-/** Builds the cluster that a lesson's setup starts from. `marks` keep the behaviour of an earlier release. */
+/** Builds the cluster that a lesson's setup starts from. `legacyFlags` keep the behaviour of an earlier release. */
 export async function openCluster(
   { start: written, moment }: Pick<Challenge, 'start' | 'moment'>,
   platform: SandboxPlatform,
@@ -94,13 +94,14 @@ export async function openCluster(
 }
 
 /**
- * The visitors of an earlier step only illustrate it. They are left out, with the wait that lets them arrive, so that
- * adding them to a lesson changes no result. A challenge gets visitors from the setup or from its own `run`.
+ * Drops the moves that start visitors (simulated users), and the wait after each. They only illustrate an earlier step,
+ * and adding them to a lesson must change no result. A challenge gets visitors from the setup or its own `run`.
  */
 function withoutVisitors(moves: readonly Move[]): Move[] {
   return moves.filter((move, index) => !isVisitorsMove(move.kind === 'wait' ? (moves[index - 1] ?? move) : move));
 }
 
+/** Plays the solutions of the steps before a challenge. */
 class Preparer extends TrialPlayer {
   async solve(step: Step): Promise<void> {
     this.watch({ ...step, hints: [] });

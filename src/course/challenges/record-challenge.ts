@@ -9,7 +9,7 @@ import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedFiles } from '../../sandbox/saved/saved-files.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 
-/** Saved results depend on this formula. */
+/** Hashes the hint count with the run's hash, which reveals an edit. Saved results depend on this formula. */
 export const sealOf = (hash: string, hints: number): string => sha256(`${hash}\n${hints}`).slice(0, 16);
 
 /** Returns the index of the input with which the student takes over, or -1. */
@@ -28,7 +28,7 @@ export async function recordChallenge(
   const { branches: _branches, branch: _branch, ...session } = saveSession(start, travel);
   const takeover = takeoverIn(session.inputs);
   if (takeover < 0 || !travel.branch.recording.complete) return null;
-  // The replay builds its own start. The earlier inputs and the summary would give away solutions and an incident's cause.
+  // The replay builds its own cluster. Earlier inputs and the summary would reveal solutions and an incident's cause.
   const { summary: _summary, ...outcome } = session.outcome!;
   const link = await encodeLink({ ...session, inputs: session.inputs.slice(takeover), outcome, files });
   return { link, ...(metAt !== undefined && { metAt }), seal: sealOf(session.hash, hints) };

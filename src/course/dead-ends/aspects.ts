@@ -1,11 +1,14 @@
-/** Reduces a snapshot to the few values that a lesson's steps rely on, so that two moments can be compared. */
+/**
+ * Reduces a snapshot to aspects: key-value pairs, such as `power node2: yes`, that a lesson's steps rely on. `drift.ts`
+ * compares them to notice that the student has changed something that the lesson did not ask for.
+ */
 
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { isStoreVisible } from '../goals/state-checks.ts';
 
-/** A command or a fault sets these at once. The most disruptive come first. */
+/** The aspects that a command or a fault changes directly. The most disruptive come first. */
 export const SETTINGS = [
   'host',
   'power',
@@ -27,7 +30,7 @@ export const SETTINGS = [
   'clients',
 ] as const;
 
-/** These follow from the settings, some seconds later. */
+/** The aspects that follow from the settings, some seconds later. */
 export const EFFECTS = ['locked', 'failing', 'container', 'leader', 'tasks'] as const;
 
 export type AspectKind = (typeof SETTINGS)[number] | (typeof EFFECTS)[number];
@@ -35,7 +38,7 @@ export type AspectKind = (typeof SETTINGS)[number] | (typeof EFFECTS)[number];
 /** The kind, and then the names that it is about: `power node2`, `link node1 node2`, `tasks web node3`. */
 export type AspectKey = `${AspectKind}${string}`;
 
-/** Plain JSON, because it is saved with the lesson. A key is absent if its object does not exist or cannot be seen. */
+/** The value of each aspect, as saved with the lesson. A key is absent if its object is missing or cannot be seen. */
 export type Aspects = Readonly<Partial<Record<AspectKey, string>>>;
 
 export const [YES, NO] = ['yes', 'no'];
@@ -53,7 +56,7 @@ export const isInStore = (kind: AspectKind): boolean => IN_STORE.includes(kind);
 /** Returns true if the absence of such a key means "no", and not "unknown". */
 export const isPresence = (kind: AspectKind): boolean => IN_STORE.includes(kind) || ON_HOSTS.includes(kind);
 
-/** Returns false for what the managers' store holds, while no manager can show that store. */
+/** Returns false for an aspect in the managers' store while no manager can be asked. */
 export const isVisible = (kind: AspectKind, snapshot: Snapshot): boolean =>
   !isInStore(kind) || isStoreVisible(snapshot);
 

@@ -1,6 +1,7 @@
 /**
- * Follows how a cluster drifts from what its lesson expects. The expectation begins as the cluster after the setup, and
- * takes over every change that the current step asks for. Any other change is a difference until it is undone.
+ * Tracks how the student's cluster drifts from the state that the lesson expects, so that the page can warn of a dead
+ * end. The expected state begins as the cluster after the setup, and adopts every change that the current step asks
+ * for. Any other change is a difference until it is undone. Both states are aspects (`aspects.ts`).
  */
 import * as v from 'valibot';
 import type { Micros } from '../../protocol/events.ts';
@@ -24,7 +25,7 @@ import {
 import { type RequestedChange, requestedBy, wordsIn } from './requested-changes.ts';
 
 export interface Difference {
-  /** `messages`: those that wait between the managers may not be the ones that the step delivers. */
+  /** `messages` means that the held Raft messages may not be the ones that the step's solution delivers. */
   kind: AspectKind | 'messages';
   names: readonly string[];
   expected: string;
@@ -42,7 +43,7 @@ export interface Drift {
   disturbedAt: Micros | null;
 }
 
-/** Effects are put down to a difference for this long after it has been undone. An election can take as long. */
+/** Effects are blamed on a difference for this long after it has been undone. An election can take as long. */
 const AFTERMATH: Micros = 30e6;
 
 const KINDS: readonly AspectKind[] = [...SETTINGS, ...EFFECTS];
@@ -50,7 +51,7 @@ const KINDS: readonly AspectKind[] = [...SETTINGS, ...EFFECTS];
 const OUTAGES: readonly AspectKind[] = ['power', 'daemon', 'cable', 'link'];
 const isEffect = (kind: AspectKind): boolean => KINDS.indexOf(kind) >= SETTINGS.length;
 
-/** The drift of a cluster that is as its lesson expects it. */
+/** Returns a drift without differences, which takes this snapshot as the expected state. */
 export function driftAt(snapshot: Snapshot): Drift {
   const aspects = aspectsOf(snapshot);
   return { expected: aspects, actual: aspects, disturbedAt: null };
@@ -65,13 +66,13 @@ const driftSchema = v.object({ expected: aspectsSchema, actual: aspectsSchema, d
 /** Returns null for a lesson that was saved without a drift, or with one that this version cannot read. */
 export const readDrift = (saved: unknown): Drift | null => (v.is(driftSchema, saved) ? saved : null);
 
-/** Follows one step. Like `StepWatch`, it cannot go back in time. */
+/** Tracks the drift during one step. Like `StepWatch`, it cannot go back in time. */
 export class DriftWatch {
   readonly #step: Step;
   /** The changes of all the step's actions, and of those among them that are left to the learner. */
   readonly #requested: readonly RequestedChange[];
   readonly #learners: readonly RequestedChange[];
-  /** The changes whose effects may still be on their way. Null as long as those of the lesson's start may be. */
+  /** The changes whose effects may still be pending. Null until an earlier step has changed something. */
   readonly #recent: readonly RequestedChange[] | null;
   readonly #words: ReadonlySet<string>;
   readonly #deliversMessages: boolean;
@@ -130,23 +131,25 @@ export class DriftWatch {
     this.#drift = { expected, actual, disturbedAt };
   }
 
-  /** The differences that can matter to the step, those about what it names first. */
+  /** The differences that can matter to the step. Those about objects that it names come first. */
   get differences(): Difference[] {
     // Every move of a puzzle leaves the path of its solution. Its own rules say when a position is lost.
     if (this.#step.puzzle) return [];
     const isNamed = ({ kind, names }: AspectDifference): boolean =>
       names.some((name) => this.#words.has(name)) || this.#requested.some((change) => covers(change, kind, names));
-    const rank = (difference: AspectDifference): number =>
-      KINDS.indexOf(difference.kind) + (isEffect(difference.kind) ? 2 : isNamed(difference) ? 0 : 1) * KINDS.length;
+    const tier = (difference: AspectDifference): number => {
+      if (isEffect(difference.kind)) return 2;
+      return isNamed(difference) ? 0 : 1;
+    };
     const found = differencesOf(this.#drift)
       .filter((difference) => !isAddition(difference) || (!isEffect(difference.kind) && isNamed(difference)))
-      .sort((one, other) => rank(one) - rank(other));
+      .sort((one, other) => tier(one) - tier(other) || KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind));
     // While messages are held, the managers do not recover from a fault that has been undone.
     const mayHaveLostMessages = found.length === 0 && this.#deliversMessages && this.#drift.disturbedAt !== null;
     return mayHaveLostMessages ? [{ kind: 'messages', names: [], expected: YES, actual: NO }] : found;
   }
 
-  /** Until the step is done, the learner may get wrong what it asks them to change, and in a challenge take their own way. */
+  /** Returns true if the step asks for this change. Until it is done, so do mistakes and other ways to solve it. */
   #isRequested(key: AspectKey, value: string, isDone: boolean): boolean {
     const { kind, names } = partsOf(key);
     const isOpen = !isDone || !this.#step.goals;
@@ -158,13 +161,13 @@ export class DriftWatch {
       this.#step.kind === 'challenge' && this.#learners.some((change) => OUTAGES.includes(change.kind));
     if (isAboutFaults && OUTAGES.includes(kind)) return true;
     if (!names.some((name) => this.#words.has(name))) return false;
-    // Only the goals of a step without a solution tell what it asks for.
+    // A step without a solution may ask for any change to the objects that its goals name.
     if (solutionOf(this.#step).length === 0 && !this.#step.run) return true;
     const isOwnWay = ['replicas', 'image', 'spec'].includes(kind) || isAddition({ kind, actual: value });
     return this.#step.kind === 'challenge' && isOwnWay;
   }
 
-  /** A snapshot does not show all of a service's spec, so a failure that nothing else explains reveals a change to it. */
+  /** Returns true if an effect is expected. An unexplained failure reveals a spec change that no snapshot shows. */
   #isNatural(key: AspectKey, value: string): boolean {
     const { kind, names } = partsOf(key);
     if (kind !== 'failing') return true;

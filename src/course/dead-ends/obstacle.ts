@@ -1,4 +1,4 @@
-/** Says what is in a step's way, in the words of the diagnosis wherever it has a finding for that. */
+/** Explains to the student which unrequested changes to the cluster (`drift.ts`) keep a step's goals from being met. */
 import { t } from '@lingui/core/macro';
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import { wordsOf } from '../../diagnosis/findings/finding-words.ts';
@@ -13,7 +13,7 @@ import { isFailure, NO, YES } from './aspects.ts';
 import type { Difference } from './drift.ts';
 
 export interface Obstacle {
-  /** An open goal cannot be met while this lasts. Otherwise it is only a likely obstacle. */
+  /** True if an unmet goal cannot be met while this lasts. Otherwise it is only a likely obstacle. */
   isCertain: boolean;
   /** The symptoms, most important first. They cover only changes that the lesson did not ask for. */
   symptoms: readonly string[];
@@ -71,7 +71,7 @@ function contradicts({ kind, names: [name], actual }: Difference, need: Check): 
   return kind === 'node' || (mustAnswer && ['host', 'power', 'daemon', 'member'].includes(kind));
 }
 
-/** Returns true if the swarm accepts no changes, and a difference has a part in that. */
+/** Returns true if the finding reports a lost quorum or last manager, and a difference concerns a missing manager. */
 function isParalysis(finding: Finding, differences: readonly Difference[]): boolean {
   const absent = absentIn(finding);
   return (
@@ -108,7 +108,7 @@ function symptomOf(difference: Difference, findings: readonly Finding[]): string
   return sentences(kind === 'image' && differenceText(difference), wordsOf(finding, findings).symptom);
 }
 
-/** Describes what is no problem to Swarm, and so has no finding. */
+/** Describes a difference that the diagnosis has no finding for, because it is no problem to Swarm. */
 function differenceText({ kind, names: [name = '', other = ''], expected, actual }: Difference): string {
   switch (kind) {
     case 'host':

@@ -1,17 +1,17 @@
-/** Reads from a step's actions which settings of the cluster it asks to change. A command is judged by its words alone. */
+/** Works out which aspects of the cluster a step's actions ask to change, for `drift.ts`. No command is run. */
 import { type FaultKind, hostsOfFault } from '../../protocol/faults.ts';
 import type { Move } from '../format/move.ts';
 import { type AspectKind, NO, YES } from './aspects.ts';
 
 export interface RequestedChange {
   kind: AspectKind;
-  /** Takes one of an aspect's names. */
+  /** Returns true if the change may affect the host, service or network of this name. */
   concerns(name: string): boolean;
-  /** Returns true if the action is known to lead to this value. Absent if the result cannot be told. */
+  /** Returns true if the action is known to lead to this value. Absent if the result is unknown. */
   leadsTo?(value: string): boolean;
 }
 
-/** Each kind with the value that it gets. `spelled` is a value that the command names, and null an unknown one. */
+/** The new value of each aspect: `FROM_COMMAND` if it is a word of the command, and null if it is unknown. */
 type Changes = Partial<Record<AspectKind, string | null>>;
 
 const SPELLED = 'spelled';
@@ -102,7 +102,7 @@ const COMMAND_CHANGES: readonly [RegExp, 'named' | 'own host' | 'any', Changes][
   [/\bdocker-machine (?!ls|ip|env|status)/, 'named', { host: null, power: null, daemon: null, member: null }],
 ];
 
-/** `files` are those of the lesson. A script among them counts as part of the command that names it. */
+/** Returns the changes that a move asks for. A script in the lesson's `files` counts as part of its command. */
 export function requestedBy(move: Move, files: Readonly<Record<string, string>>): RequestedChange[] {
   if (move.kind === 'wait') return [];
   if (move.kind === 'clients') return listed({ clients: move.perSecond > 0 ? YES : NO }, () => true);

@@ -8,6 +8,7 @@ export type Inline =
   | { kind: 'term'; text: string; term: string }
   | { kind: 'link'; text: string; url: string };
 
+/** A run of formatted text, such as a paragraph or a table cell. */
 export type Text = readonly Inline[];
 
 export const FIGURES = [
@@ -45,13 +46,13 @@ export type Block =
   | { kind: 'table'; head: readonly Text[]; rows: readonly (readonly Text[])[] }
   /** A file or some output. `highlighted` counts lines from 1. */
   | { kind: 'code'; text: string; language: string; file?: string; highlighted: readonly number[] }
-  /** `url` begins with `https://` or `data:image/`. It is null for a relative address, which leads nowhere in a lesson from a file. */
+  /** `url` begins with `https://` or `data:image/`. It is null for a relative address, which cannot be resolved. */
   | { kind: 'image'; alt: string; url: string | null }
   /** One button for each move. */
   | { kind: 'buttons'; moves: readonly Move[] }
   | { kind: 'figure'; name: FigureName }
   | { kind: 'managers'; managers: readonly DrawnManager[] }
-  /** The place of the step's question. */
+  /** Marks where the step's question appears. */
   | { kind: 'question' };
 
 export function plainText(text: Text): string {

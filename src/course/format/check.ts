@@ -24,12 +24,12 @@ export type HistoryCheck = CheckOf<typeof historyChecks>;
 
 export type TimeCheck =
   | CheckOf<typeof timeChecks>
-  /** It has held for so long without a break. */
+  /** The check has been true for so long without a break. */
   | { held: Check; seconds: number }
-  /** It has held at some moment since the step began. */
+  /** The check has been true at some time since the step began. */
   | { ever: Check };
 
-/** These are tried on a copy of the cluster, by `course/trials/trials.ts`. */
+/** A trial is an experiment on a copy of the cluster. `course/trials/trials.ts` runs these checks. */
 export type TrialCheck =
   | CheckOf<typeof trialChecks>
   /** `then` holds once these actions have been played. Its history begins with them. */
@@ -55,7 +55,7 @@ export function leavesOf(check: Check): Check[] {
   return operands.length > 0 ? operands.flatMap(leavesOf) : [check];
 }
 
-/** Returns true if the check asks that something does not happen, so that it holds from the start and can only break. */
+/** Returns true if the check asks that something does not happen, so that it holds at first and can only break. */
 export function isInvariant(check: Check): boolean {
   if ('all' in check) return check.all.every(isInvariant);
   if ('not' in check) return isLasting(check.not);

@@ -11,7 +11,7 @@ export function readLessonFile(text: string, id: string): Lesson {
   return text.trimStart().startsWith('{') ? readLesson(text.trimStart(), id) : readWithSource(text, id);
 }
 
-/** Gives the first attempt. Throws `BadLesson`, also for a mistake that only a later attempt has. */
+/** Reads a Markdown lesson, and returns its first attempt with its `source`. Throws `BadLesson` if any is invalid. */
 export function readWithSource(source: string, id: string): Lesson {
   return { ...readAttempts(source, id)[0]!, source };
 }
@@ -33,7 +33,7 @@ function actionsOf({ steps }: Lesson): string {
   return JSON.stringify(steps.map((step) => [buttonsOf(step), solutionOf(step)].map((moves) => moves.map(writeMove))));
 }
 
-/** A lesson that Markdown cannot hold is written in format 1. */
+/** Returns the file to download: Markdown, or JSON for a lesson that Markdown cannot hold. */
 export function fileOf(lesson: Lesson): { text: string; extension: string; type: string } {
   const text = markdownOf(lesson);
   return text === null

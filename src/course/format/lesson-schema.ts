@@ -1,6 +1,6 @@
 /**
- * The schemas of lesson files. A file is untrusted: sizes are bounded, and unknown fields are dropped, except in a check,
- * where they are an error. `lesson-file.ts` turns the issues into messages.
+ * The Valibot schemas of checks and of JSON lesson files. A file is untrusted: sizes are bounded, and unknown fields
+ * are dropped, except in a check, where they are an error. `lesson-file.ts` turns the issues into messages.
  */
 import * as v from 'valibot';
 import { SETTINGS } from '../../docker/behaviour/settings.ts';
@@ -24,7 +24,7 @@ export const list = <Item extends v.GenericSchema>(item: Item, maxLength: number
   // The length comes first, so that the items of an overlong list are never parsed.
   v.pipe(v.array(v.unknown()), v.maxLength(maxLength), v.array(item));
 
-/** The number of a Markdown format. It is optional, so that a file written by hand needs none. */
+/** The schema of a Markdown format's version number. It is optional, so that a file written by hand needs none. */
 export const formatNumber = (known: number, refusal: () => string) =>
   v.optional(
     v.pipe(
@@ -63,7 +63,7 @@ const form = <Required extends v.ObjectEntries, Optional extends v.ObjectEntries
   required: Required,
   optional = {} as Optional,
 ) => v.strictObject({ ...required, ...v.partial(v.object(optional)).entries });
-/** A file may have any word here, which then matches nothing. */
+/** Accepts any short string as a `Word`. An unknown value is no error, and never matches. */
 const word = <Word extends string>() => name as v.GenericSchema as v.GenericSchema<Word>;
 const taskState = word<TaskStateName>();
 const ofNode = { role: word<NodeView['role']>(), state: word<NodeView['state']>() };
@@ -91,11 +91,11 @@ export const stateChecks = [
       target: name,
     },
   ),
-  /** Tasks of a service: those wanted to run, unless `desired` says otherwise; `err` and `image`: a part of the text. */
+  /** Counts a service's tasks, by default those that should run. `err` and `image` match substrings. */
   form({ tasks: name, count }, { on: name, state: taskState, desired: taskState, err: name, image: name }),
-  /** The tasks of a service that run are on so many machines. */
+  /** The running tasks of a service are spread over this many machines. */
   form({ spread: name, machines: count }),
-  /** So many requests wait at the tasks of a service. */
+  /** This many requests are queued at the tasks of a service. */
   form({ queued: name, count }),
   /** A machine's node in the swarm. */
   form(
@@ -122,7 +122,7 @@ export const stateChecks = [
       mtu: count,
     },
   ),
-  /** Who leads: a machine, `somebody` or `nobody`. */
+  /** The leader is this machine, `somebody` or `nobody`. */
   form({ leader: name }),
   form({ managers: count }),
   /** The Raft state of a host, of `all` managers or of `any`. A manager that does not run matches nothing. */
@@ -133,7 +133,7 @@ export const stateChecks = [
       term: count,
       /** A host, or `nobody`. */
       votedFor: name,
-      /** The rule by which it has decided about one of its latest messages. During a hold, only the latest move counts. */
+      /** The Raft rule that it applied to a recent message. While messages are held, only the latest move counts. */
       decided: word<RaftDecision['code']>(),
       /** How many managers match. */
       count,
@@ -164,13 +164,13 @@ export const stateChecks = [
   form({ overlay: name, machines: count }, { encrypted: v.boolean() }),
 ] as const;
 
-/** These count from the beginning of the step. */
+/** The checks on events and terminals. They count from the beginning of the step. */
 export const historyChecks = [
   /** Events of this kind. `where` lists payload fields that must match. */
   form({ happened: name }, { on: name, where: payload, times: count }),
   /** Engine API requests that change something: `POST /services`; the path may go on. */
   form({ asked: name }, { on: name }),
-  /** Command lines in which this stands: a regular expression, blanks as they come. */
+  /** A command line has matched this regular expression. A space matches any whitespace. */
   form({ typed: plainWords }, { on: name }),
   /** So many different containers have answered requests: `of` one service only, or across one `network` only. */
   form({ answerers: count }, { of: name, network: name }),
@@ -203,15 +203,15 @@ export const trialChecks = [
   /** A file in this folder of a task is still there after the actions, or else after a crash of that task. */
   form({ keepsData: name, path: v.pipe(name, v.startsWith('/')) }, { after: actions }),
   form({ failureTest: v.picklist(['survives', 'passes']) }),
-  /** Visitors who send so many requests a second are served. */
+  /** The application serves this many requests per second from simulated visitors. */
   form(
     { serves: upTo(MAX_CLIENT_RATE) },
     {
       /** They are also served after any one such node has failed. */
       losing: v.literal('worker'),
-      /** The cost that a service must keep, and the share of the requests that it must get. */
+      /** The CPU time per request that a service must keep, and the request rate that it must handle. */
       work: list(form({ service: name, cpu: cpuTime, perSecond: number }), MAX_OPERANDS),
-      /** The most that a node may have. */
+      /** The most cores that a node may have. */
       cores: number,
     },
   ),
@@ -242,7 +242,7 @@ export const checkSchema = v.custom<Check>(
   (value) => (JSON.stringify(value) ?? '').length <= MAX_CHECK && v.is(anyCheck, value),
 );
 
-/** Any other view is ignored. */
+/** An unknown view is ignored. */
 const view = v.fallback(v.optional(v.picklist(['cluster', 'raft', 'network'])), undefined);
 
 const prediction = v.intersect([

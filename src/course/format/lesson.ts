@@ -1,6 +1,7 @@
 /**
- * A lesson is a scenario and a list of steps. Each step has text, goals that are checked against the cluster and its history,
- * hints for mistakes, and a solution that "Show me" and the tests run. Any way of meeting the goals counts.
+ * The data model of a lesson: a scenario and a list of steps. Each step has text, goals that are checked against the
+ * cluster and its history, hints for mistakes, and a solution that "Show me" and the tests run. Any way of meeting the
+ * goals counts. The field `lens` is the view that is shown, and a move is one action (`move.ts`).
  */
 import type { Start } from '../../protocol/start.ts';
 import { type Block, plainText } from './blocks.ts';
@@ -23,7 +24,7 @@ export type LessonPanel = (typeof PANELS)[number];
 export interface Lesson {
   id: string;
   title: string;
-  /** One line for the chooser. */
+  /** A one-line description for the list of lessons. */
   about: string;
   /** The time that a learner needs. */
   minutes?: number;
@@ -38,7 +39,7 @@ export interface Lesson {
   steps: readonly Step[];
   /** Makes the lesson a scored test, which counts as done only with this percentage of its points. */
   pass?: number;
-  /** The attempt that these steps were chosen for, counted from 0. Only a lesson with `pass`, `ask` or `vary` has it. */
+  /** The attempt that these steps were chosen for, from 0. Only a lesson with `pass`, `ask` or `vary` has it. */
   attempt?: number;
   /** The Markdown of a user's lesson. The lesson has no steps while this has a mistake. */
   source?: string;
@@ -47,8 +48,8 @@ export interface Lesson {
 export interface Step {
   title: string;
   /**
-   * Paragraphs. `code` in backquotes; in brackets what a button does: `[node1: docker node ls]` types a command, `[!power-off node1]` is a
-   * fault, `[wait 30]` lets seconds pass.
+   * The paragraphs of a JSON lesson. Backquotes mark code, and brackets a button: `[node1: docker node ls]` types a
+   * command, `[!power-off node1]` causes a fault, and `[wait 30]` lets seconds pass.
    */
   text: readonly string[];
   /** The contents of a step that was written in Markdown. Its `text` is then empty. */
@@ -83,13 +84,16 @@ export interface Step {
   host?: string;
   /** The address that the Browser opens. */
   url?: string;
-  /** `paused` lasts until the learner acts. `steps` pauses at each caption of a story, and `decisions` only at its decisions. The default is `running`. */
+  /**
+   * How time passes; the default is `running`. `paused` lasts until the learner acts. `steps` pauses at each caption
+   * that narrates the action, and `decisions` only at those about a decision.
+   */
   time?: 'running' | 'paused' | 'steps' | 'decisions';
   /** The names of the nodes, services, tasks and networks that stand out in the picture. */
   spotlight?: readonly string[];
-  /** The drawings that are opened, or stand out. */
+  /** The explanatory drawings that the step opens or highlights. */
   draw?: AskedDrawings;
-  /** The step's request is followed at once. See `request-to-follow.ts`. */
+  /** Animates the path of the step's request without a click. See `request-to-follow.ts`. */
   follow?: boolean;
   /** In a scene, the lines of output that contain this text are marked beside the answer. */
   mark?: string;
@@ -166,7 +170,7 @@ export function blocksOf(step: Step): readonly Block[] {
     : blocks;
 }
 
-/** Returns the index of the step that completes the lesson by opening: a closing recap that asks nothing, or else the closing screen. */
+/** Returns the index of the step whose opening completes the lesson: a final recap, or else the closing screen. */
 export function completingStep({ steps }: Lesson): number {
   const last = steps.at(-1);
   return last?.kind === 'recap' && !last.goals && !last.predict ? steps.length - 1 : steps.length;
@@ -182,7 +186,7 @@ export function buttonsOf(step: Step): Move[] {
   return blocksOf(step).flatMap((block) => (block.kind === 'buttons' ? block.moves : []));
 }
 
-/** Returns every action that the step foresees. */
+/** Returns all moves of a step: its buttons, `run`, solution and alternative. */
 export function movesOf(step: Step): Move[] {
   return [
     ...buttonsOf(step),

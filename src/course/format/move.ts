@@ -1,4 +1,4 @@
-/** The actions of a lesson's buttons, setup and solutions. */
+/** A move is one action of a lesson's buttons, setup or solution: a command, a fault, a wait or a new request rate. */
 
 import { plural, t } from '@lingui/core/macro';
 import { readFault } from '../../protocol/fault-syntax.ts';
@@ -16,12 +16,12 @@ export type Move =
   | { kind: 'command'; host: string; command: string }
   | { kind: 'fault'; fault: Fault; words: string }
   | { kind: 'wait'; seconds: number }
-  /** Sets the requests per second of the background clients. `visitors` also makes visitors of them. */
+  /** Sets the requests per second of the background clients. With `visitors`, they use the application as people do. */
   | { kind: 'clients'; perSecond: number; visitors?: true };
 
 export type ClientsMove = Extract<Move, { kind: 'clients' }>;
 
-/** Parses `node1: docker node ls`, `!power-off node1`, `wait 30`, `clients 2` or `visitors 2`. Throws on anything else. */
+/** Parses `node1: docker node ls`, `!power-off node1`, `wait 30`, `clients 2` or `visitors 2`, or else throws. */
 export function moveOf(text: string): Move {
   const seconds = /^wait (\d+(?:\.\d{1,6})?)$/.exec(text)?.[1];
   if (seconds) return { kind: 'wait', seconds: Number(seconds) };
@@ -54,7 +54,7 @@ export function isMove(text: string): boolean {
     if (move.kind === 'clients') return move.perSecond <= MAX_CLIENT_RATE;
     return move.kind !== 'wait' || move.seconds <= MAX_WAIT_SECONDS;
   } catch {
-    // Callers report the text themselves, with its place.
+    // Callers report the invalid text themselves, with its line.
     return false;
   }
 }

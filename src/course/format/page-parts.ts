@@ -63,5 +63,5 @@ export const DRAWING_LAYERS = {
 export type Drawing = keyof typeof DRAWING_LAYERS;
 export const DRAWINGS = Object.keys(DRAWING_LAYERS) as Drawing[];
 
-/** Each drawing with its subject, such as a service or a label's key. An empty subject leaves the choice to the picture. */
+/** Maps each drawing to its subject, such as a service or a label's key. If that is empty, the view chooses one. */
 export type AskedDrawings = Partial<Record<Drawing, string>>;

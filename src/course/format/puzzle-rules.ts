@@ -1,11 +1,14 @@
-/** A puzzle is played with the controls of the Raft view while messages are held, so that counts of moves can be compared. */
+/**
+ * The rules of a puzzle, a challenge that is solved by delivering held Raft messages by hand. Only the controls of the
+ * Raft view are allowed, so that move counts can be compared. Other challenges forbid those controls.
+ */
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
 import { type Fault, isRaftMove, isRaftSwitch } from '../../protocol/faults.ts';
 import { leavesOf } from './check.ts';
 import { movesOf, type Step } from './lesson.ts';
 
-/** The reason why a position does not count. */
+/** The broken rule that keeps the goals from counting. `violationText` explains each. */
 export type Foul = 'released' | 'other-move' | 'before-start' | 'by-hand';
 
 export const isPuzzleMove = (fault: Fault): boolean =>
@@ -15,7 +18,7 @@ export const isPuzzleMove = (fault: Fault): boolean =>
 
 const isByHand = (fault: Fault): boolean => isRaftMove(fault) && fault.kind !== 'raft-release';
 
-/** A real swarm has no Raft moves, so they solve a challenge only if its author has used or offered them. */
+/** Returns true for a challenge that neither uses nor offers Raft moves. A real swarm has no such controls. */
 export const forbidsRaftMoves = (step: Step): boolean =>
   step.kind === 'challenge' &&
   !step.show?.includes('moves') &&

@@ -1,6 +1,6 @@
 /**
- * Derives the flags that the Overview shows from a step's checks. Only a goal that asks for one simple change to an
- * existing node or service gets a flag. The lesson column lists all goals.
+ * Derives the goal labels, such as "Goal: drain node2", that the Overview pins to nodes and services. Only a goal that
+ * asks for one simple change to an existing object gets such a flag. The lesson column lists all goals.
  */
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';

@@ -5,7 +5,7 @@ import { type Move, moveOf } from '../format/move.ts';
 
 const DISRUPTS = /--availability[ =]drain|service update .*--force/;
 
-/** Returns no moves if the goals try no failure. The last waits are left out, because the learner watches them pass. */
+/** Returns the moves of that failure, or none. Trailing waits are dropped, because the learner watches time pass. */
 export function proofOf(goals: readonly Goal[]): Move[] {
   const moves =
     goals
@@ -17,7 +17,7 @@ export function proofOf(goals: readonly Goal[]): Move[] {
   return moves.slice(0, moves.findLastIndex(({ kind }) => kind !== 'wait') + 1);
 }
 
-/** Only the checks that must hold count, so none under `any` or `not`. */
+/** Returns the actions of each trial that must pass, and so of none under `any` or `not`. */
 function triedActions(check: Check): (readonly string[])[] {
   if ('all' in check) return check.all.flatMap(triedActions);
   if ('held' in check) return triedActions(check.held);

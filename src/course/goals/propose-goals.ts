@@ -1,4 +1,4 @@
-/** Proposes goals for a recorded step: one for each change since the step began, and one for each read-only command. */
+/** Proposes goals to the lesson editor: one for each change since the step began, and one per read-only command. */
 import { t } from '@lingui/core/macro';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Check, StateCheck } from '../format/check.ts';
@@ -58,7 +58,7 @@ function ofSwarm(before: Snapshot, now: Snapshot): Goal[] {
   return goals;
 }
 
-/** Only while messages are held does the learner decide who gets which role and entry. */
+/** Proposes roles and log entries, but only while messages are held, since only then does the learner decide them. */
 function ofRaft(before: Snapshot, now: Snapshot): Goal[] {
   if (!now.raftHold) return [];
   const goals = now.machines.flatMap(({ name, raft }): { say: string; check: StateCheck }[] => {

@@ -1,4 +1,4 @@
-/** Evaluates the check of the managers' Raft logs. It sees the newest entries of each log, also on a host that is off. */
+/** Evaluates the `log` check on the managers' Raft logs. It sees their newest entries, also on a host that is off. */
 import { plural, t } from '@lingui/core/macro';
 import { knownCopies, logOf, versionsAt } from '../../docker/raft-logs.ts';
 import type { MachineView, RaftLogView, Snapshot } from '../../protocol/snapshot.ts';
@@ -46,7 +46,7 @@ function memberOf(host: string | null | undefined, { machines }: Snapshot): Memb
 const findEntry = ({ entry }: LogCheck, log: RaftLogView | undefined): RaftLogView['entries'][number] | undefined =>
   log?.entries.findLast(({ note, label = note }) => note === entry || label === entry);
 
-/** A log that is only a snapshot shows no term, and counts as older than any other. */
+/** Returns the term of the last entry. A log that is only a snapshot gets 0, and so counts as the oldest. */
 const lastTerm = ({ entries }: RaftLogView): number => entries.at(-1)?.term ?? 0;
 
 function endText({ machine: { name }, log }: Member): string {
@@ -74,7 +74,7 @@ function entryVerdict(check: LogCheck, { machine, log }: Member, leader: Member 
   };
 }
 
-/** Descriptions repeat, so a copy has the index and term of the member's entry. Without `entry`, that is its last one. */
+/** Counts the logs with the same index and term as the member's `entry`, or as its last one. Labels are not unique. */
 function copiesVerdict(check: LogCheck, { log }: Member, { machines }: Snapshot): Verdict {
   const own = check.entry === undefined ? log.entries.at(-1) : findEntry(check, log);
   const count = machines

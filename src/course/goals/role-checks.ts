@@ -1,4 +1,4 @@
-/** Evaluates the check of what the running managers themselves believe: their roles, terms and votes. */
+/** Evaluates the `raft` check, on the role, term and vote that each running manager believes itself to have. */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
 import type { RaftView, Snapshot } from '../../protocol/snapshot.ts';

@@ -1,14 +1,17 @@
 /**
- * Slow motion shows states that Swarm only passes through, such as a service that has no port yet. A lesson must not take
- * those for mistakes, so its hints, goal notes and warnings wait until the learner's action has settled.
+ * Holds back a lesson's hints, goal notes and warnings until the learner's action has settled. Slow motion shows
+ * transient states, such as a service that has no port yet, which are no mistakes. A story is the narration of one
+ * action, and ends with a recap.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { StepState } from './step-watch.ts';
 
-/** A command that outlasts its story by this much, such as `watch`, is not waited for. Docker verifies a service for 5 s. */
+/**
+ * A command that outlasts its story by this much, such as `watch`, is not awaited. Docker verifies services for 5 s.
+ */
 const COMMAND_PATIENCE: Micros = 8_000_000;
-/** A story that has no end this long after the last action counts as stuck. An election and a rescheduling take less. */
+/** A story that still runs this long after the last action counts as stuck. Elections and rescheduling take less. */
 const STORY_PATIENCE: Micros = 90_000_000;
 
 /**

@@ -1,4 +1,4 @@
-/** Evaluates the checks that look at one snapshot, and describes what they find. */
+/** Evaluates the checks that need only one snapshot. A verdict's `saw` describes the actual state to the learner. */
 
 import { plural, t } from '@lingui/core/macro';
 import { listOf } from '../../diagnosis/words/wording.ts';
@@ -13,7 +13,7 @@ import { roleVerdict } from './role-checks.ts';
 
 type With<Field extends string> = Extract<StateCheck, Record<Field, unknown>>;
 
-/** One field of a check: whether it holds, and what is there. False if the check does not have the field. */
+/** The result for one field of a check: whether it holds, and a description. False if the check lacks the field. */
 type Aspect = false | readonly [holds: boolean, saw: () => string];
 
 /** These checks read the managers' store. */
@@ -72,14 +72,14 @@ const capitalized = (word: string): string => word.charAt(0).toUpperCase() + wor
 const runningTasks = (service: string, { tasks }: Snapshot): TaskView[] =>
   tasks.filter((task) => task.serviceName === service && task.state === 'running' && isWanted(task));
 
-/** `nginx` stands for all its tags, and `nginx:1.26` also for `1.26.2` and `1.26-alpine`. */
+/** Matches an image: `nginx` stands for all its tags, and `nginx:1.26` also for `1.26.2` and `1.26-alpine`. */
 function isImage(wanted: string, image: string): boolean {
   if (!image.startsWith(wanted)) return false;
   const boundary = /:[^/]+$/.test(wanted) ? /^($|[-.@])/ : /^($|[:@/])/;
   return /(^|[:/])$/.test(wanted) || boundary.test(image.slice(wanted.length));
 }
 
-/** Without a manager, a snapshot has no services, although they exist. */
+/** Explains why a service is not listed. Without a manager, a snapshot has no services, although they exist. */
 export function missingServiceText(name: string, { quorum }: Snapshot): string {
   return quorum ? t`There is no service named ${name}.` : t`No manager is running.`;
 }
@@ -216,17 +216,18 @@ function nodeAspects(check: With<'node'>, { nodes }: Snapshot): Aspect[] {
   return match ?? candidates[0] ?? [[false, () => t`${name} is not listed as a node of the swarm.`]];
 }
 
+function nodeTotalText(role: string | undefined, all: number): string {
+  if (role === undefined) return plural(all, { one: 'The swarm has # node.', other: 'The swarm has # nodes.' });
+  if (role === 'manager') return plural(all, { one: 'The swarm has # manager.', other: 'The swarm has # managers.' });
+  return plural(all, { one: 'The swarm has # worker.', other: 'The swarm has # workers.' });
+}
+
 function nodeCount({ nodes: wanted, role, state }: With<'nodes'>, { nodes }: Snapshot): Aspect {
   // A node that is changing its role has neither.
   const listed = nodes.filter((node) => fitsWord(role, node.role) && (role === undefined || !node.becomes));
   const [all, count] = [listed.length, listed.filter((node) => fitsWord(state, node.state)).length];
   const saw = (): string => {
-    const total =
-      role === undefined
-        ? plural(all, { one: 'The swarm has # node.', other: 'The swarm has # nodes.' })
-        : role === 'manager'
-          ? plural(all, { one: 'The swarm has # manager.', other: 'The swarm has # managers.' })
-          : plural(all, { one: 'The swarm has # worker.', other: 'The swarm has # workers.' });
+    const total = nodeTotalText(role, all);
     if (state === undefined || all === 0) return total;
     const status = capitalized(state);
     return `${total} ${t`With the status ${status}: ${count}.`}`;

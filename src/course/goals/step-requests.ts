@@ -3,17 +3,17 @@ import type { Micros } from '../../protocol/events.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 
-/** Only the clients of earlier releases give up this soon. Results were earned with a failure counting when it happened. */
+/** The timeout of old releases' clients. Their failures count when they happen, so that saved results keep scores. */
 const LEGACY_TIMEOUT: Micros = 1_000_000;
 
 const clientsOf = ({ network }: Snapshot): LoadView | undefined => network?.loads.find(({ ambient }) => ambient);
 
 export class StepRequests {
   failed = 0;
-  /** No goal depends on these two, so they count when they arrive. */
+  /** No goal depends on `answered` or `clientErrors`, so they count when the answer arrives. */
   answered = 0;
   clientErrors = 0;
-  /** These may yet fail. */
+  /** The requests of this step that have no answer yet, and may still fail. */
   waiting = 0;
   readonly began: Micros;
   #clients: LoadView | undefined;

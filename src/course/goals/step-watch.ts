@@ -1,6 +1,7 @@
 /**
- * Evaluates the goals of one step as snapshots and events arrive. The page and the tests share this code. It keeps the
- * state of checks that span time, so going back in time needs a new watch.
+ * Evaluates the goals and hints of one step as snapshots and events arrive, for the page, the grader and the tests. It
+ * keeps the state of checks that span time, so going back in time needs a new watch. A trial is a check that runs on a
+ * copy of the cluster (`course/trials`).
  */
 import { plural, t } from '@lingui/core/macro';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
@@ -37,28 +38,29 @@ export interface StepState {
   failedRequests: number;
   /** A command has been run, a fault caused or the cluster changed since the step began. */
   hasActed?: boolean;
-  /** In a puzzle: the moves so far, and why the position does not count, if it does not. */
+  /** The number of moves so far, in a puzzle. */
   moves?: number;
   foul?: Foul | null;
   done: boolean;
   hint: string | null;
 }
 
-/** The part of a step that precedes a watch. */
+/** The history of a step from before this watch was created, for example before a reload. */
 interface Earlier {
   start: Snapshot;
   events: readonly TraceEvent[];
-  /** The `sighted` of that part. */
+  /** The `sighted` flags of the previous watch. */
   sighted?: readonly boolean[];
 }
 
-/** Null is unknown, and so is its negation. It depends on a trial that has yet to run, or on a hint's check without an answer. */
+/** Null means unknown, and so does its negation: a trial has yet to run, or a hint's check cannot be answered. */
 type Outcome = TrialVerdict | null;
 
 const silent = (holds: boolean): Verdict => ({ holds, saw: '' });
 
 const withParts = (check: Check): Check[] => [check, ...operandsOf(check).flatMap(withParts)];
 
+/** The state of one check that spans time. */
 type Memory =
   | { kind: 'events'; count: number; seen: Set<string>; flows: Set<number> }
   | { kind: 'available'; running: Set<string>; broken: boolean }
@@ -74,7 +76,7 @@ export class StepWatch {
   readonly #ofHints: ReadonlySet<Check>;
   /** The step began after this event. */
   readonly since: EventId;
-  /** The goals and the picture both read this count. */
+  /** The clients' requests in this step. The goals and the Overview show the same counts. */
   readonly requests: StepRequests;
   readonly #trials: TrialSchedule;
   readonly #movesBefore: number;
@@ -103,12 +105,12 @@ export class StepWatch {
     return this.#state;
   }
 
-  /** For each check that no event could restore, whether it has seen what it looks for. */
+  /** For each check that cannot be recomputed from events, whether it has been met. The page saves these flags. */
   get sighted(): boolean[] {
     return this.#witnesses.map(hasSighted);
   }
 
-  /** The `ever` checks come first, because earlier releases saved only theirs. */
+  /** The states behind `sighted`. The `ever` checks come first, because earlier releases saved only theirs. */
   get #witnesses(): Memory[] {
     const where = (has: (check: Check) => boolean): Memory[] =>
       [...this.#memories].flatMap(([check, memory]) => (has(check) ? [memory] : []));
@@ -143,7 +145,7 @@ export class StepWatch {
     this.#state = this.#look();
   }
 
-  /** Has the trials run again, because they may have seen a state on the way. */
+  /** Marks the trials' results as outdated, because they may have seen a transient state. */
   noteSettled(): void {
     this.#trials.noteChange(this.#snapshot.now);
     this.#state = this.#look();
@@ -188,12 +190,13 @@ export class StepWatch {
     for (const { when } of this.#step.hints ?? []) yield when;
   }
 
+  /** Computes the step's state from the current state of its checks. */
   #look(): StepState {
     const { goals = [], hints = [], puzzle } = this.#step;
     const { raftHold } = this.#snapshot;
     const foul = puzzle && !raftHold ? 'released' : this.#foul;
     const outcomes = goals.map(({ check }): Outcome => (foul ? silent(false) : this.#evaluate(check)));
-    // A goal whose trial is pending keeps its tick, and a hint its place, so that neither flickers with every command.
+    // While a trial is pending, goals and hints stay as they are, so that neither flickers with every command.
     const before: Partial<StepState> = this.#state ?? {};
     const done = outcomes.every((outcome) => outcome?.holds);
     const isDue = ({ when, say }: Hint): boolean =>
@@ -212,6 +215,7 @@ export class StepWatch {
     };
   }
 
+  /** Creates the state of a check that spans time, and of those nested in it. */
   #remember(check: Check, start: Snapshot): void {
     for (const part of operandsOf(check)) this.#remember(part, start);
     if (isTrial(check)) this.#hasTrials = true;
@@ -247,6 +251,7 @@ export class StepWatch {
     }
   }
 
+  /** Updates a check's state from the current snapshot. */
   #keep(check: Check, memory: Memory): void {
     if (memory.kind === 'held' && 'held' in check) {
       const outcome = this.#evaluate(check.held);
@@ -288,6 +293,7 @@ export class StepWatch {
     return this.#ofHints.has(check) && (verdict?.isUnknown || verdict?.isOutdated) ? null : verdict;
   }
 
+  /** Evaluates a check that spans time from its state. */
   #recall(check: Check, memory: Memory): Outcome {
     switch (memory.kind) {
       case 'events':
@@ -339,7 +345,7 @@ type AvailableCheck = Extract<TimeCheck, { available: string }>;
 type HeldCheck = Extract<TimeCheck, { held: Check }>;
 type FailuresCheck = Extract<TimeCheck, { failedRequests: unknown }>;
 
-/** Without a published port, the clients have nowhere to send their requests. */
+/** Returns true if the background clients send requests, for which they need a published port. */
 const areClientsRunning = ({ network, services }: Snapshot): boolean =>
   (network?.loads.some(({ ambient, running }) => ambient && running) ?? false) &&
   (services.length === 0 || services.some(({ ports }) => ports.length > 0));

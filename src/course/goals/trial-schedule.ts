@@ -1,8 +1,8 @@
 /**
- * Keeps the results of the checks that run on a copy of the cluster, and decides when each must run again. A result is
- * void once the learner has acted. While the cluster changes by itself, a result is renewed at short intervals, and after
- * that at growing ones, because some changes, such as a program that begins to listen, have no event.
- * What a trial saw is dropped with the first change after it.
+ * Caches the results of trials, the checks that run on a copy of the cluster, and decides when each must run again. A
+ * result is void once the learner has acted. While the cluster changes by itself, a result is renewed at short
+ * intervals, and after that at growing ones, because some changes, such as a program that begins to listen, have no
+ * event. A result's feedback (`saw`) is dropped with the first change after it.
  */
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
@@ -14,7 +14,7 @@ export type RunTrial = (check: TrialCheck) => Promise<Verdict>;
 /** An outdated verdict has no `saw`, because the cluster has changed since the trial began. */
 export type TrialVerdict = Verdict & { isOutdated?: boolean };
 
-/** The part that must be up to date: the verdict, or also its feedback, which takes more trials. */
+/** The part of a result that must be up to date: the verdict, or also its feedback, which takes more trials. */
 export type Freshness = 'verdict' | 'note';
 
 const INTERVAL: Micros = 2_000_000;
@@ -24,7 +24,7 @@ const SETTLING: Micros = 60_000_000;
 
 const CHANGE = /^(task\.state|container\.|node\.|machine\.|raft\.role)/;
 
-/** These take a second or more, and wait for the cluster to settle by themselves. */
+/** Returns true for a trial that takes a second or more, and itself waits for the cluster to settle. */
 const isLong = (check: TrialCheck): boolean => 'failureTest' in check || 'serves' in check;
 
 export class TrialSchedule {

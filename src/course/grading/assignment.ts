@@ -13,7 +13,7 @@ export interface Assignment {
   /** Stays the same when the assignment is edited or shared again. Results name it. */
   id: string;
   title: string;
-  /** Without this, predictions earn points, as they do in the assignments of earlier releases. */
+  /** `unscored` gives no points for questions that precede their explanation. Older assignments score them. */
   predictions?: 'unscored' | undefined;
   items: readonly AssignmentItem[];
 }
@@ -21,16 +21,16 @@ export interface Assignment {
 export const predictionsSchema = v.optional(v.literal('unscored'));
 
 export interface AssignmentItem {
-  /** The id of a lesson of the course, of an incident, or of the teacher's own lesson. It is unique in its assignment. */
+  /** The id of a course lesson, an incident or the teacher's own lesson. It is unique in its assignment. */
   id: string;
-  /** A lesson file. The teacher's copy has it for lessons of the course too, so that later releases grade the same. */
+  /** The lesson's file. The teacher's copy has it for course lessons too, so that later releases grade the same. */
   source?: string;
 }
 
 /** Returns the Markdown of a lesson of the course. */
 export type CourseSource = (id: string) => string | undefined;
 
-/** Returns the lesson of an item. A test has its first attempt, so that the whole class gets the same questions. Throws `BadLesson`. */
+/** Returns an item's lesson, always as its first attempt, so that a class gets the same test. Throws `BadLesson`. */
 export function lessonOfItem({ id, source }: AssignmentItem, courseSource: CourseSource): Lesson {
   const file = source ?? courseSource(id);
   const lesson = file === undefined ? incidentWithId(id) : readLessonFile(file, id);
@@ -41,7 +41,7 @@ export function lessonOfItem({ id, source }: AssignmentItem, courseSource: Cours
 /** Returns the form in which names are compared: without case, extra blanks or differences in encoding. */
 export const nameKey = (name: string): string => name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
 
-/** Returns true if two names can be one person's: they differ by a typo, by the order of their words, or by further words. */
+/** Returns true if two names can be one person's: they differ by a typo, by word order, or by further words. */
 export function areSimilarNames(a: string, b: string): boolean {
   const wordsOf = (name: string): string[] => nameKey(name).split(/[ ,]+/);
   const contains = (long: string, short: string): boolean =>

@@ -1,14 +1,14 @@
 /**
- * Describes the graded steps of a lesson. Each starts from a cluster that is built from the lesson alone, in the student's
- * page and again in the teacher's, so a result file has no say in the task that it solves.
+ * Describes the graded steps of a lesson. Each starts from a cluster that is built from the lesson alone, for the
+ * student and again for the teacher, so an edited result file cannot make the task easier.
  */
 
 import type { Lesson, Step } from '../format/lesson.ts';
 import { isIncident, STEPS } from '../incidents/incident.ts';
 
-/** Plain data, so that it can be sent to the worker. */
+/** One graded step with all that precedes it. It is plain data, so that it can be sent to the worker. */
 export interface Challenge extends Pick<Lesson, 'start' | 'moment' | 'setup'> {
-  /** These are played with their solutions, and then the step's own `run`. */
+  /** The steps before it. Their solutions are played, and then the step's own `run`. */
   earlier: readonly Step[];
   step: Step;
   /** The most hints that the student can ask for. */
@@ -21,7 +21,7 @@ export function gradedSteps(lesson: Lesson): number[] {
   return lesson.steps.flatMap(({ kind, goals }, index) => (kind === 'challenge' && goals?.length ? [index] : []));
 }
 
-/** The recording of an incident begins with its diagnosis, and counts the hints of both steps. */
+/** Returns the challenge of a step. For an incident, it includes the diagnosis and counts the hints of both steps. */
 export function challengeOf(lesson: Lesson, index: number): Challenge {
   const { start, moment, setup, steps } = lesson;
   const helped = isIncident(lesson) ? steps : [steps[index]!];

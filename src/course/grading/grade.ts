@@ -11,13 +11,13 @@ import type { ItemResult, Result } from './result.ts';
 import { challengePoints, isRight, POINTS, percentOf } from './score.ts';
 import { isSameLayout, layoutOf } from './work.ts';
 
-/** An item of the teacher's copy. */
+/** A lesson, test or incident in the teacher's copy of the assignment. */
 export interface GradedItem extends Pick<Assignment, 'predictions'> {
   id: string;
   lesson: Lesson;
 }
 
-/** Resolves to the reason if the recording cannot be replayed. */
+/** Replays a recording. Resolves to an error message if that is not possible. */
 export type ReplayChallenge = (
   challenge: Challenge,
   recording: ChallengeRecording,
@@ -33,7 +33,9 @@ export interface QuestionGrade {
 
 export interface ChallengeGrade {
   step: number;
-  /** `unmet`: the recording does not meet the goals. `open`: there is no recording. `unreadable`: see `failure`. */
+  /**
+   * `shown`: Show me was used. `unmet`: the replay misses a goal. `open`: no recording. `unreadable`: see `failure`.
+   */
   state: 'passed' | 'shown' | 'unmet' | 'open' | 'unreadable';
   hints: number;
   points: number;
@@ -101,7 +103,7 @@ function gradeOf(items: ItemGrade[]): Grade {
 const storedResult = ({ id }: GradedItem, { items }: Pick<Result, 'items'>): ItemResult | undefined =>
   Object.hasOwn(items, id) ? items[id] : undefined;
 
-/** Work on a lesson with other steps or answers counts as none. */
+/** Returns the student's work on an item. It is empty if the lesson had other steps or answers at the time. */
 function resultOf(item: GradedItem, result: Pick<Result, 'items'>): ItemResult {
   const layout = layoutOf(item.lesson);
   const stored = storedResult(item, result);
@@ -129,10 +131,10 @@ function itemGrade(item: GradedItem, result: Pick<Result, 'items'>, challenges: 
   };
 }
 
-/** The course's lessons ask first, and explain in the feedback or the next step. */
+/** Returns true for a built-in lesson. Those ask first, and explain in the feedback or the next step. */
 const isOfCourse = (id: string): boolean => outline.some(({ lessons }) => lessons.includes(id));
 
-/** Returns true if the step's question comes before the experiment or the text that explains it. A test asks only what has been taught. */
+/** Returns true if the step's question precedes its explanation. A test asks only what has been taught. */
 const isPrediction = ({ id, pass }: Lesson, step: Step): boolean =>
   pass === undefined && (isOfCourse(id) || step.goals !== undefined || blocksOf(step).at(-1)?.kind !== 'question');
 
@@ -153,7 +155,7 @@ function questionGrades({ lesson, predictions }: GradedItem, { work, guesses = [
 /** Returns the steps that one recording covers. */
 const stepsOf = (lesson: Lesson, step: number): number[] => (isIncident(lesson) ? [STEPS.diagnosis, step] : [step]);
 
-/** Returns the number of hints to seal a recording with. */
+/** Returns the hint count that the file states for a challenge. The recording's seal is made from it. */
 export function statedHints(lesson: Lesson, step: number, { work }: Pick<ItemResult, 'work'>): number {
   return sum(stepsOf(lesson, step).map((index) => work[index]?.hints ?? 0));
 }
@@ -171,7 +173,7 @@ async function replayedChallenge(
   const replay = await replayChallenge(challenge, recording);
   if (typeof replay === 'string')
     return { ...challengeGrade(lesson, step, handedIn, 'unreadable', stated), failure: replay };
-  // A broken seal counts as every hint, so that breaking it gains nothing.
+  // If the hint count was edited, the seal does not match and every hint counts, so editing gains nothing.
   const hints = replay.isSolved ? (replay.hints ?? challenge.hints) : stated;
   return { ...challengeGrade(lesson, step, handedIn, replay.isSolved ? 'passed' : 'unmet', hints), replay };
 }

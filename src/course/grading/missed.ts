@@ -1,4 +1,4 @@
-/** Finds the questions and goals that most students missed. */
+/** Finds the questions and goals that most students missed, for the teacher's summary of a class. */
 
 import { type Lesson, rightAnswers } from '../format/lesson.ts';
 import { type CauseId, causes } from '../incidents/causes.ts';
@@ -12,7 +12,7 @@ interface Missed {
   step: number;
   /** The question or the goal, in which backquotes mark code. */
   text: string;
-  /** The students who gave a wrong answer, or whose recording does not meet the goal. Those who did not try are left out. */
+  /** How many students answered wrongly or missed the goal. Those who did not try are left out. */
   missed: number;
 }
 
@@ -21,7 +21,7 @@ export interface MissedQuestion extends Missed {
 }
 
 export interface MissedGoal extends Missed {
-  /** The most frequent thing that the goal saw, if it said anything. */
+  /** The most frequent feedback on the unmet goal, if it gave any. */
   saw: { text: string; students: number } | null;
 }
 

@@ -17,7 +17,7 @@ const texts = v.pipe(v.array(text), v.readonly());
 const marked = v.pipe(v.string(), v.parseJson(), v.looseObject({ swarmscopeResult: v.number() }));
 
 export const itemResultSchema = v.object({
-  /** The `layoutOf` the lesson that the student had. In a file, it lacks the right answers. */
+  /** The lesson's fingerprint (`layoutOf`) when the student took it. In a file, it omits the correct answers. */
   layout: v.string(),
   work: workSchema,
   /** In an incident: the causes that the student named, in order. */

@@ -1,4 +1,4 @@
-/** Puts a roster into words and columns, for the page, the terminal and a spreadsheet. */
+/** Formats the grades of a class (the roster) for the page, the terminal and a CSV file. */
 import { t } from '@lingui/core/macro';
 import { dsvFormat } from 'd3-dsv';
 import type { Grade } from './grade.ts';
@@ -29,16 +29,17 @@ export function countsOf({ items }: Pick<Grade, 'items'>): Counts {
 export const checkHeading = (): string =>
   t({ message: 'Check', context: 'noun: the column with the outcome of the replay' });
 
-/** Returns what a row without remarks says in their place. */
+/** Returns the text of the Check column for a row without remarks. */
 export const checkedText = ({ items }: Grade): string =>
   items.some(({ challenges }) => challenges.some(({ replay }) => replay)) ? t`Replayed` : t`Nothing to replay`;
 
-/** A spreadsheet would run such a text as a formula, also after blanks and in full-width letters. */
+/** Matches a text that a spreadsheet would run as a formula, also after blanks and in full-width letters. */
 const FORMULA = /^[\s\u200b-\u200f]*[=+\-@＝＋－＠]|^[\t\r]/;
 
 /**
- * Returns the rows as CSV with a byte order mark, without which Excel misreads UTF-8. With a semicolon as the delimiter,
- * numbers have a decimal comma, as spreadsheets expect in the countries that use it. No cell looks like a date unless it is one.
+ * Returns the rows as CSV with a byte order mark, without which Excel misreads UTF-8. With a semicolon as the
+ * delimiter, numbers have a decimal comma, as spreadsheets expect in the countries that use it. No cell looks like a
+ * date unless it is one.
  */
 export function rosterCsv({ items }: MarkingScheme, { rows, rejected }: Roster, delimiter: ',' | ';' = ','): string {
   const heads = [

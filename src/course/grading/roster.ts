@@ -12,7 +12,7 @@ import {
 import { type Grade, type GradedItem, gradeResult, type ReplayChallenge } from './grade.ts';
 import { BadResult, type Result, readResult } from './result.ts';
 
-/** The teacher's copy, with its lessons read. */
+/** The teacher's copy of an assignment, with its lessons parsed. */
 export interface MarkingScheme extends Pick<Assignment, 'id' | 'title'> {
   items: readonly GradedItem[];
 }
@@ -40,7 +40,7 @@ export interface Roster {
   rejected: RejectedFile[];
 }
 
-/** Throws `BadLesson`. */
+/** Parses the lessons of an assignment. Throws `BadLesson`. */
 export function schemeOf({ id, title, predictions, items }: Assignment, courseSource: CourseSource): MarkingScheme {
   return {
     id,
@@ -49,7 +49,7 @@ export function schemeOf({ id, title, predictions, items }: Assignment, courseSo
   };
 }
 
-/** `text` is null if the file is not text. */
+/** Grades one result file, or rejects it with a reason. `text` is null if the file is not text. */
 export async function gradeFile(
   scheme: MarkingScheme,
   file: string,
@@ -67,7 +67,7 @@ export async function gradeFile(
   }
 }
 
-/** If a student has handed in several times from one browser, the latest file counts. */
+/** Builds the class's table. If a student has handed in several times from one browser, the latest file counts. */
 export function rosterOf(scheme: MarkingScheme, files: readonly (GradedResult | RejectedFile)[]): Roster {
   const rejected = files.filter((one) => 'reason' in one);
   const graded = files.filter((one) => 'grade' in one);
@@ -94,14 +94,16 @@ let collator: Intl.Collator | undefined;
 const compareNames = (a: string, b: string): number =>
   (collator ??= new Intl.Collator(undefined, { numeric: true })).compare(a, b);
 
-/** Holds what every student is compared by, because the page builds the roster again after each file. */
+/**
+ * The values by which students are compared. They are computed once, as the page rebuilds the roster after each file.
+ */
 interface Student {
   graded: GradedResult;
   key: string;
   /** The key of the name, and those of its earlier spellings. */
   spellings: readonly string[];
   replays: ChallengeReplay[];
-  /** Two students have none of these in common unless one has copied. */
+  /** The result's id, and its runs' hashes and seeds. Two students share none of these unless one has copied. */
   marks: ReadonlySet<string>;
 }
 

@@ -21,7 +21,7 @@ export type Work = Readonly<Record<string, StepWork>>;
 export interface Score {
   points: number;
   total: number;
-  /** It is rounded down, so that it reaches the pass mark only if the points do. */
+  /** The percentage is rounded down, so that it reaches the pass mark only if the points do. */
   percent: number;
   /** A lesson without a pass mark is always passed. */
   isPassed: boolean;
@@ -72,7 +72,7 @@ export function firstOpenStep({ steps }: Lesson, work: Work): number {
   return index < 0 ? steps.length : index;
 }
 
-/** Adds later work to an attempt. The first answer stands, help is never taken back, and a solved challenge is settled. */
+/** Merges later work into an attempt. The first answer stands, help stays counted, and a solved challenge is final. */
 export function addWork(work: Work, later: Work): Work {
   const added = Object.entries(later).map(([index, step]): [string, StepWork] => {
     const first = work[index] ?? {};

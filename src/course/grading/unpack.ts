@@ -1,4 +1,4 @@
-/** Lists chosen files together with those inside zip files, within limits that a whole class stays far below. */
+/** Lists the result files that a teacher has chosen, including those inside zip files, within generous size limits. */
 import { t } from '@lingui/core/macro';
 import type { UnzipFileInfo } from 'fflate';
 import { bytesOf } from '../../lib/blob-bytes.ts';
@@ -15,7 +15,7 @@ export interface Limits {
 }
 
 export const LIMITS: Limits = { files: 2000, fileBytes: 40_000_000, totalBytes: 300_000_000 };
-/** A student may have zipped the file that the platform's zip holds. */
+/** Zips nest this deep, because a learning platform's zip may hold a file that a student has zipped. */
 const MAX_DEPTH = 2;
 
 export type Unpacked = { file: string; blob: Blob } | RejectedFile;
@@ -28,7 +28,7 @@ interface Entry {
   open(): Blob | null;
 }
 
-/** A file in a zip has the zip's path as its folder. A rejected file does not stop the others. */
+/** Yields each file, or why it is rejected. A file in a zip has the zip's path as its folder. */
 export async function* unpacked(
   chosen: readonly { path: string; file: Blob | null }[],
   limits: Limits = LIMITS,
@@ -103,7 +103,7 @@ async function entriesIn(zip: Blob, most: number): Promise<Entry[] | string> {
   }));
 }
 
-/** `zip -r` writes UTF-8 without saying so, and fflate then gives each byte as a character. macOS stores accents apart from their letters. */
+/** Decodes and normalises a name. `zip -r` writes unmarked UTF-8, which fflate reads as Latin-1; macOS uses NFD. */
 function decodedName(name: string): string {
   const codes = Array.from(name, (character) => character.charCodeAt(0));
   const decoded = codes.every((code) => code <= 0xff) ? decodeTextOrNull(Uint8Array.from(codes)) : null;

@@ -16,8 +16,8 @@ export const workSchema: v.GenericSchema<unknown, Work> = v.record(
 const layouts = new WeakMap<Lesson, string>();
 
 /**
- * Sums up what the indexes of saved work refer to, so that an edited lesson does not get old answers. A step is its kind, and a
- * question is `RIGHT/COUNT:HASH:HASH…`, with a hash of each answer's text. Compare layouts with `isSameLayout`.
+ * Returns a fingerprint of a lesson's steps and answers, so that an edited lesson does not get old answers. A step is
+ * its kind, and a question is `RIGHT/COUNT:HASH:HASH…`, with a hash of each answer. Compare with `isSameLayout`.
  */
 export function layoutOf(lesson: Lesson): string {
   const layout = layouts.get(lesson) ?? lesson.steps.map(stepLayout).join();
@@ -31,20 +31,20 @@ function stepLayout({ predict, kind }: Step): string {
   return [`${rightAnswers(predict).join('+')}/${hashes.length}`, ...hashes].join(':');
 }
 
-/** A hash would not hide the right answers, because their few combinations are quickly tried. */
+/** Removes the correct answers from a layout. A hash would not hide them, because there are few combinations. */
 export const withoutRightAnswers = (layout: string): string => layout.replace(/(^|,)[\d+]+\//g, '$1?/');
 
-/** Returns what is the same in every language and wording. */
+/** Returns the part of a layout that is the same in every language and wording. */
 export const withoutHashes = (layout: string): string => layout.replace(/:\w+/g, '');
 
-/** Returns the work on each lesson as a file holds it, which students can read and pass on. */
+/** Removes the correct answers from the work on each lesson, because students can read a file and pass it on. */
 export function forFile<Saved extends { layout: string }>(all: Readonly<Record<string, Saved>>): Record<string, Saved> {
   return Object.fromEntries(
     Object.entries(all).map(([id, saved]) => [id, { ...saved, layout: withoutRightAnswers(saved.layout) }]),
   );
 }
 
-/** Compares only what both state. An answer may be reworded or translated, but must not move. */
+/** Compares two layouts as far as both have details. An answer may be reworded or translated, but must not move. */
 export function isSameLayout(a: string, b: string): boolean {
   const [ours, theirs] = [a.split(','), b.split(',')];
   return ours.length === theirs.length && ours.every((step, index) => isSameStep(step, theirs[index]!));

@@ -1,9 +1,11 @@
-/** The causes that a learner chooses from. Every incident offers all of them, so the list gives nothing away. */
+/**
+ * The causes that a learner chooses from in a troubleshooting exercise. All are always offered, to give nothing away.
+ */
 import { t } from '@lingui/core/macro';
 
 export interface Cause {
   label: string;
-  /** How this cause would show. It is the feedback for a wrong guess. */
+  /** The symptom that this cause would have. It is the feedback for a wrong guess. */
   sign: string;
 }
 

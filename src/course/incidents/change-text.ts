@@ -1,4 +1,4 @@
-/** Says in one sentence what a change was. The sentences are passive, because Show me may have made the change. */
+/** Describes a change in the review of an incident's fix. The sentences are passive, as Show me may have made it. */
 import { t } from '@lingui/core/macro';
 import { listOf } from '../../diagnosis/words/wording.ts';
 import { readFault } from '../../protocol/fault-syntax.ts';

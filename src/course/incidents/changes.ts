@@ -1,6 +1,7 @@
 /**
- * Finds what somebody has done to a cluster: the settings that differ between two inventories, and the actions in
- * between that have left no such difference. Commands, buttons and scripts all count, and refused commands do not.
+ * Finds what the learner has done to a cluster during an incident: the settings that differ between two inventories
+ * (lists of objects and their settings), and the actions in between that have left no such difference. Commands,
+ * buttons and scripts all count, and refused commands do not.
  */
 import type { TraceEvent } from '../../protocol/events.ts';
 import { writeFault } from '../../protocol/fault-syntax.ts';
@@ -59,7 +60,7 @@ function differencesOf(before: Inventory, after: Inventory): Change[] {
   return [...changed, ...gone.map((item) => change(item, 'removed'))];
 }
 
-/** The second setting of each pair changes with the first, and is then not listed. */
+/** Pairs of settings. The second changes with the first, and is then not listed. */
 const FOLLOWERS = [
   ['power', 'daemon'],
   ['power', 'blocked'],
@@ -129,7 +130,7 @@ const INTERRUPTIONS: Partial<Record<FaultKind, readonly [action: string, setting
   'cable-cut': ['reconnected', 'cable'],
 };
 
-/** The effects of these faults are found in another way. */
+/** Matches the faults whose effects show in the inventory or in other events. */
 const OTHERWISE_FOUND = /^(power-on|daemon-start|cable-mend|port-|address-|mtu|machine-|container-crash)/;
 
 function faultAction(fault: Fault): Change | null {
@@ -139,7 +140,7 @@ function faultAction(fault: Fault): Change | null {
   return text === null ? null : change({ kind: 'swarm', name: '' }, 'fault', text);
 }
 
-/** Returns true if a lasting difference already tells of this action. */
+/** Returns true if a lasting difference already accounts for this action. */
 function isToldBy(differences: readonly Change[], action: Change): boolean {
   const own = differences.filter((difference) => itemKey(difference) === itemKey(action));
   if (action.what === 'updated') return own.length > 0;

@@ -1,4 +1,4 @@
-/** Incidents in which an image cannot be used, or its container does not stay up. */
+/** Troubleshooting exercises (see `kind.ts`) in which an image cannot be used, or its container does not stay up. */
 import { t } from '@lingui/core/macro';
 import { web } from '../../content/scenarios/lesson-scenario.ts';
 import type { Check } from '../format/check.ts';

@@ -1,4 +1,4 @@
-/** The checks that several incidents share. They name the image and the number of tasks, so that only the real service meets them. */
+/** The goals that incidents share. They name the image and the task count, so that only the real service meets them. */
 import { plural, t } from '@lingui/core/macro';
 import type { Check } from '../format/check.ts';
 import type { Goal } from '../format/lesson.ts';
@@ -29,7 +29,7 @@ export function staysUp(service: string, image: string, seconds: number): Goal {
   };
 }
 
-/** `field` is a path below the service's `TaskTemplate`. */
+/** Checks that a field of the service's spec contains a text. `field` is a path below `TaskTemplate`. */
 export function specHas(service: string, field: string, text: string): Check {
   return { inspect: `/services/${service}`, field: `Spec.TaskTemplate.${field}`, contains: text };
 }

@@ -36,7 +36,7 @@ export interface Incident extends Lesson {
 
 export const isIncident = (lesson: Lesson): lesson is Incident => 'causes' in lesson;
 
-/** Returns the incident for an assignment, which has its own points. */
+/** Removes the paragraphs about points, for an assignment, which has its own scoring. */
 export function withoutPointRules(drawn: Incident): Incident {
   const steps = drawn.steps.map(({ blocks = [], ...step }) => ({
     ...step,
@@ -65,7 +65,7 @@ const LEVELS = ['easy', 'medium', 'hard'];
 
 const kindsOf = (level?: number): Kind[] => kinds.filter((kind) => level === undefined || kind.level === level);
 
-/** Returns the kinds of incident of one level (1 to 3), or of all levels. */
+/** Returns the ids of all kinds of incident. */
 export function incidentKinds(): readonly string[] {
   return kinds.map(({ id }) => id);
 }
@@ -82,13 +82,13 @@ export function incident(number: number, level?: number): Incident {
   return { ...drawn, start: { ...drawn.start, standIns: [] } };
 }
 
-/** Returns the incident of one kind, without other services or a false lead, as earlier links and sessions have it. */
+/** Returns an incident of one kind, without other services or a false lead, as old links and sessions expect. */
 export function plainIncident(kindId: string, number: number): Incident {
   const position = incidentKinds().indexOf(kindId);
   const kind = kinds[position];
   if (!kind) throw new Error(`no incident: ${kindId}`);
   const rng = new Rng(number);
-  // The first draw chose the kind.
+  // Skips the random number with which `incident` chooses the kind.
   rng.below(1000);
   const drawn = lessonOf(`incident-${number}-${position + 1}`, number, kind, kind.draw(rng), null);
   return { ...drawn, formerId: `incident-${number}-${kindId}` };

@@ -1,4 +1,4 @@
-/** The definition of a kind of incident. */
+/** The types with which a troubleshooting exercise (an incident) is defined. The `*-faults.ts` files list the kinds. */
 import type { LessonCluster } from '../../content/scenarios/lesson-scenario.ts';
 import type { Goal, Hint } from '../format/lesson.ts';
 import type { CauseId } from './causes.ts';
@@ -10,6 +10,7 @@ export interface Kind {
   id: string;
   /** 1 to 3. */
   level: number;
+  /** Generates one exercise of this kind, with random names and nodes. */
   draw(rng: Rng): Exercise;
 }
 
@@ -42,9 +43,9 @@ export interface Exercise {
   wrong: readonly (readonly string[])[];
   /** Judges the learner's own fix. */
   assess(outcome: Outcome): Assessment;
-  /** The oddities that suit it, of which one is drawn. With any, the incident has other services too. */
+  /** The harmless anomalies (`false-leads.ts`) of which one is added, together with other services. */
   falseLeads?: readonly FalseLeadId[];
-  /** The host that has the oddity. The default is the one whose terminal opens. */
+  /** The host that gets the false lead. The default is the one whose terminal opens. */
   oddHost?: string;
   /** The setup creates the swarm, and the solution creates it again, without its services. */
   createsSwarm?: true;

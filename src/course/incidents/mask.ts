@@ -1,7 +1,8 @@
 /**
- * Reduces a snapshot to symptoms: which nodes respond and which tasks run. Fields are copied by name, so one that is
- * added to the snapshot later stays hidden. Hosts look like those of a watched swarm, of which little is known.
+ * Hides the cause of an incident by reducing a snapshot to symptoms: which nodes respond and which tasks run. Fields
+ * are copied by name, so a new one stays hidden. Hosts look like those of a real swarm that the page watches.
  */
+import { cached } from '../../lib/cached.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 
 export function maskSnapshot(truth: Snapshot): Snapshot {
@@ -23,7 +24,7 @@ export function maskSnapshot(truth: Snapshot): Snapshot {
 
 const NO_MESSAGES: Snapshot['messages'] = [];
 
-/** Masks a list, leaving out the rows for which `mask` returns null. Unchanged lists and rows keep their identity, so views do not redraw them. */
+/** Masks a list, and drops the rows that `mask` maps to null. Results are memoised, so that views do not redraw. */
 function listMask<Row extends object>(mask: (row: Row) => Row | null): (rows: Row[]) => Row[] {
   const maskRow = memoised(mask);
   return memoised((rows: Row[]) => rows.map(maskRow).filter((row) => row !== null));
@@ -31,10 +32,7 @@ function listMask<Row extends object>(mask: (row: Row) => Row | null): (rows: Ro
 
 function memoised<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
   const results = new WeakMap<Key, Value>();
-  return (key) => {
-    if (!results.has(key)) results.set(key, compute(key));
-    return results.get(key) as Value;
-  };
+  return (key) => cached(results, key, compute);
 }
 
 const maskMachines = listMask<MachineView>(({ name, address, cpus, memoryBytes, nodeId, role }) => ({

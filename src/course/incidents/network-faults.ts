@@ -1,4 +1,4 @@
-/** Incidents in which packets do not arrive. */
+/** Troubleshooting exercises (see `kind.ts`) in which packets do not arrive. */
 import { t } from '@lingui/core/macro';
 import { web } from '../../content/scenarios/lesson-scenario.ts';
 import { subnetsOverlap } from '../../lib/subnets.ts';
@@ -59,7 +59,7 @@ export const networkFaults: readonly Kind[] = [
             ],
           };
         },
-        // A lead in the swarm would vanish with it, and the review would blame the learner.
+        // A false lead inside the swarm would vanish with it, and the review would blame the learner.
         falseLeads: ['telnet-rule'],
         createsSwarm: true,
         debrief: [

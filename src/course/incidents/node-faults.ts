@@ -1,4 +1,4 @@
-/** Incidents whose cause is the state of a node or of the managers. */
+/** Troubleshooting exercises (see `kind.ts`) whose cause is the state of a node or of the managers. */
 import { t } from '@lingui/core/macro';
 import { web } from '../../content/scenarios/lesson-scenario.ts';
 import { listOf } from '../../diagnosis/words/wording.ts';

@@ -1,4 +1,4 @@
-/** The score of an incident. */
+/** Scores an incident, which is a troubleshooting exercise of level 1 to 3. */
 
 /** The shares of the full score that a wrong guess and a hint cost. */
 const WRONG_GUESS_SHARE = 0.2;

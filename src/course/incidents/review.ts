@@ -19,7 +19,7 @@ export interface FixRecord {
   after: Inventory;
 }
 
-/** The cluster after the repair. An item is named as by `itemKey`, such as `service web`. */
+/** Queries on the cluster after the repair. An item is named as by `itemKey`, such as `service web`. */
 export interface Outcome {
   /** Returns no values if the item or the setting is missing. */
   values(item: string, setting: string): readonly string[];
@@ -29,14 +29,14 @@ export interface Outcome {
   did(pattern: string): boolean;
 }
 
-/** A `step` is neither praised nor blamed. */
+/** How the review rates a change. `step` is neutral: a step on the way, which is neither praised nor blamed. */
 export type Judgement = 'fix' | 'workaround' | 'unneeded' | 'harmful' | 'step';
 
 export interface Rule {
   /** A regular expression for the whole key of a change. */
   on: string;
   is: Judgement;
-  /** Without it, a fix counts if the cause is gone, a workaround if it remains, and anything else always. */
+  /** Limits the rule. By default, `fix` applies if the cause is gone, `workaround` if it remains, and others always. */
   when?: (change: Change) => boolean;
   why?: string;
 }

@@ -1,4 +1,4 @@
-/** Incidents in which tasks are not created, or not placed where they are expected. */
+/** Troubleshooting exercises (see `kind.ts`) in which tasks are not created, or not placed where they are expected. */
 import { t } from '@lingui/core/macro';
 import { web } from '../../content/scenarios/lesson-scenario.ts';
 import { answers, runs, specHas } from './goals.ts';

@@ -1,4 +1,4 @@
-/** Incidents about bind mounts, volumes and configs. */
+/** Troubleshooting exercises (see `kind.ts`) about bind mounts, volumes and configs. */
 import { t } from '@lingui/core/macro';
 import type { Check } from '../format/check.ts';
 import { inTrial, runs } from './goals.ts';

@@ -1,6 +1,6 @@
 /**
- * What the harder incidents have besides their fault: a stack that works, and an oddity that looks like a cause and is
- * none. Each kind of incident lists the oddities that leave its symptom and its findings as they are.
+ * The distractions in harder incidents: a stack that works, and a false lead, which is a harmless anomaly that looks
+ * like a cause. Each kind of incident lists the false leads that leave its symptom and its findings unchanged.
  */
 import { t } from '@lingui/core/macro';
 import type { Goal } from '../format/lesson.ts';
@@ -34,10 +34,10 @@ export interface FalseLead {
   /** The cause that it suggests. */
   cause: CauseId;
   setup: readonly string[];
-  /** The report mentions an oddity that the first commands of a diagnosis would not show. */
+  /** A sentence for the colleague's report, if the first commands of a diagnosis would not show the anomaly. */
   remark?: string;
   finding: Finding;
-  /** Names the oddity, and says why it does no harm. */
+  /** Names the anomaly, and says why it does no harm. */
   harmless: string;
   /** A pattern for the keys of the changes that remove it. */
   removal: string;

@@ -1,6 +1,6 @@
 /**
- * Tells by its content what a user has opened, dropped or pasted. A damaged file is still recognised, so that the reader
- * of its format can name the mistake. A file's name decides only what the content leaves open.
+ * Detects the format of a file or text that a user has opened, dropped or pasted. A damaged file is still recognised,
+ * so that its parser can report the mistake. The file name decides only if the content is ambiguous.
  */
 import { parseJson } from '../../lib/parse-json.ts';
 import { composeText } from '../../stacks/docker-output/compose-text.ts';
@@ -20,7 +20,7 @@ export type Kind =
   /** Docker's listings or inspect output from a real swarm. */
   | 'swarm'
   | 'sheet'
-  /** Also a scene, which has the same format. */
+  /** A lesson, or a scene of a talk, which has the same format. */
   | 'lesson'
   | 'talk'
   | 'assignment'
@@ -36,7 +36,7 @@ export interface Recognised {
   pages?: readonly string[];
 }
 
-/** The outer formats come first, because a result holds lessons and clusters. */
+/** The marker of each JSON format. Containers come first, because a result holds lessons and clusters. */
 const JSON_MARKS: readonly (readonly [Kind, RegExp])[] = [
   ['results', /"swarmscopeResult"\s*:/],
   ['progress', /"swarmscopeProgress"\s*:/],
@@ -47,16 +47,16 @@ const JSON_MARKS: readonly (readonly [Kind, RegExp])[] = [
 const PAGE_QUERY =
   /^([^?]*(\/|\.html)|https?:\/\/[^/?]+)?\?(.*&)?(lesson|sheet|homework|talk|scene|compare|start|stack)=/;
 const ADDRESS = /^(\w+:\/\/|\.{0,2}\/|[\w-]+(\.[\w-]+)+(:\d+)?\/)|\.(ya?ml|md|markdown|txt|json)$/i;
-/** Inspect output, JSON lines and `--pretty` pages. */
+/** Matches the output of `docker inspect`, `--format json` and `--pretty`. */
 const INSPECTED = /["“](TaskTemplate|Availability|Replicas)["”]\s*:|^[ \t]*(Service Mode|Joined at):/m;
-/** A command that does more than describe a swarm. */
+/** Matches a docker command that changes something, which suggests a tutorial and not a listing. */
 const INSTRUCTION = /\bdocker(-machine|-compose)? (?!(\w+ )?(ls|list|ps|inspect|info|version|services)\b)[a-z]/;
 const FENCE = /^ *(```|~~~)/m;
 
 export const isMarkdownName = (name: string): boolean => /\.(md|mdx|markdown)$/i.test(name);
 export const isYamlName = (name: string): boolean => /\.ya?ml$/i.test(name);
 
-/** Returns what the text can be, the likeliest first. With several kinds, the user has to choose. Pasted text has no name. */
+/** Returns the possible formats, the likeliest first. With several, the user chooses. Pasted text has no name. */
 export function recognise(given: string, name = ''): Kind[] {
   const text = bareJson(cleanPastedText(given));
   const trimmed = text.trim();
@@ -94,7 +94,7 @@ function markdownFormat(text: string): Kind | undefined {
   return /^(swarmscopeTalk *:|`{3,}(stop|scene) *$)/m.test(text) ? 'talk' : 'lesson';
 }
 
-/** Any program's settings may have the keys of a stack or a swarm further down. */
+/** Returns true for JSON without the top-level keys of a stack or a swarm. Any settings may have them further down. */
 function isOtherJson(text: string): boolean {
   const value = parseJson(text);
   const keys = [value].flat().flatMap((one) => Object.keys(one ?? {}));
@@ -104,7 +104,7 @@ function isOtherJson(text: string): boolean {
 const describesSwarm = (text: string): boolean =>
   INSPECTED.test(text) || text.split('\n').some((line) => objectOfRow(line) !== null);
 
-/** A tutorial quotes stack files and listings, and a pasted stack file may come with a few words `around` it. */
+/** Decides between data and a tutorial that quotes such data. `around` is the text outside the stack file. */
 function dataOrSheet(data: Kind, text: string, around: string, name: string): Kind[] {
   const count = (lines: readonly string[]): number => lines.filter((line) => INSTRUCTION.test(line)).length;
   // Without fences, the prose after a stack file counts as part of it. Its own commands are indented or in comments.
@@ -116,7 +116,7 @@ function dataOrSheet(data: Kind, text: string, around: string, name: string): Ki
   return isYamlName(name) && !FENCE.test(around) ? [data] : ['sheet', data];
 }
 
-/** Returns the Swarmscope link that is all of the text or stands in a short message, or null. A mail program may have wrapped it. */
+/** Returns the Swarmscope link that is the whole text, even if wrapped, or stands in a short message, or else null. */
 export function linkIn(text: string): string | null {
   const link = cleanPastedText(text)
     .trim()
@@ -129,7 +129,7 @@ export function linkIn(text: string): string | null {
   return (isMessage && link.split(/\s+/).find((word) => /^https?:[^#]*#[sa]=/.test(word))) || null;
 }
 
-/** No command and no stack file has a fenced code block at the start of a line, except in a here-document or a text value. */
+/** Returns true if the text has a code fence outside a here-document or stack file, and so is no command or stack. */
 export function isTutorial(text: string): boolean {
   const fence = text.search(FENCE);
   return fence > 0 && !/<<-? *['"]?\w|^services:/m.test(text.slice(0, fence));
@@ -145,7 +145,7 @@ const recogniseEach = (files: Readonly<Record<string, string>>): Recognised[] =>
 const isScenarioIndex = ({ path }: Recognised): boolean => /(^|\/)index\.json$/.test(path);
 const isProse = ({ path }: Recognised): boolean => isMarkdownName(path) || /\.txt$/i.test(path);
 
-/** Returns all that can be opened among several files. Their stack files count as one, and so do the parts of a swarm. */
+/** Returns all that can be opened among several files. Stack files count as one, and so do the parts of a swarm. */
 export function recogniseFolder(files: Readonly<Record<string, string>>): Recognised[] {
   const all = recogniseEach(files);
   const of = (...kinds: Kind[]): Recognised[] => all.filter(({ kind }) => kinds.includes(kind));
@@ -158,7 +158,7 @@ export function recogniseFolder(files: Readonly<Record<string, string>>): Recogn
     .map(({ text }) => text)
     .join('\n');
   const scenarios = of('sheet').filter(isScenarioIndex);
-  // Its other files are its steps and their assets.
+  // The other files of a Killercoda scenario are its steps and their assets.
   if (scenarios.length > 0) return scenarios;
   const texts = of('sheet').filter(isProse);
   const sheets = texts.filter(
@@ -180,7 +180,7 @@ export function recogniseFolder(files: Readonly<Record<string, string>>): Recogn
 
 const NOT_A_PAGE = /(^|\/)(\.|(licen[cs]e|changelog|contributing|code_of_conduct|security)\.\w+$)/i;
 
-/** Returns no pages unless several have commands. */
+/** Returns the files that make up one tutorial, or none unless several have commands. */
 function tutorialPages(texts: readonly Recognised[]): Recognised[] {
   const pages = texts.filter(
     ({ path, text }) => (isMarkdownName(path) || INSTRUCTION.test(text)) && !NOT_A_PAGE.test(path),

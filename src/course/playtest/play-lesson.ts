@@ -1,4 +1,4 @@
-/** Plays a whole lesson in one way, and reports each step that is done too early, not at all, or by a wrong solution. */
+/** Playtests a lesson in one mode, and reports each step that is done too early, never, or by a wrong solution. */
 import { t } from '@lingui/core/macro';
 import { CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';

@@ -1,4 +1,4 @@
-/** Plays every attempt at a lesson file in every way. The page and `npm run lesson` share this. */
+/** Tests a lesson file for its author, by playing every attempt in every mode. The page and `npm run lesson` use it. */
 import { t } from '@lingui/core/macro';
 import type { LessonProblem } from '../../protocol/lesson-problem.ts';
 import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';

@@ -1,4 +1,4 @@
-/** Plays a lesson for its page. The printed output and the figure come from this one run, so their names and ids agree. */
+/** Plays a lesson at build time for its static page. The printed output and the embedded replay come from this run. */
 
 import type { Micros } from '../../protocol/events.ts';
 import { CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
@@ -18,7 +18,7 @@ import { StepPlayer } from './step-player.ts';
 
 /** The cluster runs on for this long after a step, as it would while a learner reads. */
 const LINGER_SECONDS = 4;
-/** Keeps the next step's first action out of this one's last moment. */
+/** A pause that separates the next step's first action from the end of this step. */
 const GAP_SECONDS = 0.1;
 const OBSERVE_INTERVAL: Micros = 1_000_000;
 
@@ -26,7 +26,7 @@ const OBSERVE_INTERVAL: Micros = 1_000_000;
 export async function recordLesson(lesson: Lesson, platform: SandboxPlatform): Promise<RecordedLesson> {
   const { start, travel, files } = await openCluster(lesson, platform, () => {}, CLIENT_TIMEOUT_MS);
   const { world, recording } = travel.branch;
-  // The figure finds the beats when it opens the run.
+  // No narration is recorded, because the embedded replay computes it when it opens the run.
   world.observer = null;
   const recorder = new Recorder(sandboxOf(world, start, files, platform, (input) => recording.note(world, input)));
   for (const text of lesson.setup ?? []) await recorder.play(moveOf(text));
@@ -39,7 +39,7 @@ export async function recordLesson(lesson: Lesson, platform: SandboxPlatform): P
 
 class Recorder extends StepPlayer {
   #moves: (RecordedMove & { after: RecordedMoment })[] = [];
-  /** When the goals were last looked at during the current action. Null between actions. */
+  /** When the goals were last evaluated during the current action. Null between actions. */
   #observedAt: Micros | null = null;
 
   async record(step: Step, next: Step | undefined): Promise<RecordedStep> {
@@ -60,7 +60,7 @@ class Recorder extends StepPlayer {
     return { start, page, request, opening, solution: this.#moves, moments: { began, opened, acted, ended } };
   }
 
-  /** Asks a copy of the cluster, so that the figure shows no request that the text does not mention. */
+  /** Fetches a page from a copy of the cluster, so that the replay shows no request that the text does not mention. */
   async #browse(url: string): Promise<RecordedStep['page']> {
     const result = await this.fork().play(moveOf(`{{leader}}: curl -sSL '${url}'`));
     if (result?.exit !== 0) throw new Error(`${url} does not answer: ${result?.stderr}`);
@@ -77,7 +77,7 @@ class Recorder extends StepPlayer {
     return result;
   }
 
-  /** A snapshot for each turn of a command would take a quarter of the time. */
+  /** Throttles snapshots during an action. One for each turn of a command would take a quarter of the time. */
   protected override observe(): void {
     if (this.#observedAt !== null) {
       if (this.world.now < this.#observedAt + OBSERVE_INTERVAL) return;

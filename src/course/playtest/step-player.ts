@@ -1,4 +1,4 @@
-/** Plays a lesson's steps as "Show me" does, and runs their goals' trials as the page does. */
+/** Plays a lesson's steps without a page, as "Show me" does, and runs the trials of their goals as the page does. */
 import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { createYield } from '../../sandbox/copy/trial.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
@@ -18,7 +18,7 @@ export class StepPlayer<Simulation extends World = World> extends MovePlayer<Sim
     this.#yieldIfDue = yieldIfDue;
   }
 
-  /** Returns a player of a copy of this moment, which watches no step yet. */
+  /** Returns a player on a copy of the cluster as it is now. It watches no step yet. */
   fork(): StepPlayer<Simulation> {
     return new StepPlayer(copySandbox(this.sandbox, { keepsShells: true }) as Sandbox<Simulation>, this.#yieldIfDue);
   }

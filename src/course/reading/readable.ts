@@ -1,10 +1,10 @@
-/** Decides what of the course may be read outside the player: on a lesson's page, and in the search. */
+/** Decides which parts of the course the static lesson pages and the search may show without giving away solutions. */
 import type { Block } from '../format/blocks.ts';
 import { blocksOf, type Lesson, type Step } from '../format/lesson.ts';
 import { isChapterTest, isPuzzle, paths } from '../outline.ts';
 import { asExercise, withInstructionsMarked } from './simulator-instructions.ts';
 
-/** All its steps lead up to one challenge. */
+/** The final project has no page, because all its steps lead up to one challenge. */
 const FINAL_PROJECT = 'final-project';
 
 /** The ids of the lessons that have a page, in the order of their paths. */
@@ -19,7 +19,7 @@ export interface ReadableStep extends Pick<Step, 'title' | 'kind' | 'predict'> {
   /** Counted from 1, as in `?lesson=ID&step=N`. */
   number: number;
   blocks: readonly Block[];
-  /** Its actions and their outcome may be shown too. From the first challenge on, the cluster would hold a solution. */
+  /** True if its actions and output may be shown too. From the first challenge on, they would reveal a solution. */
   isPlayed: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The run of a lesson that its page shows. It is the same in every language. */
+/** The recorded run that a lesson's static page shows (`playtest/record-lesson.ts`). All languages share it. */
 
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { RequestRef } from '../../protocol/request-story.ts';
@@ -26,16 +26,16 @@ export interface RecordedStep {
 }
 
 export interface RecordedMove {
-  /** Its hosts and tokens are filled in. */
+  /** The move, with its hosts and tokens filled in. */
   move: Move;
   output: readonly string[];
 }
 
-/** While Raft messages are held, only the event tells two moments apart. */
+/** A position in the run. Time stands still while Raft messages are held, so it includes the latest event's id. */
 export interface RecordedMoment {
   at: Micros;
   upTo: EventId;
 }
 
-/** A step has `opened` after its own actions, `acted` after the learner's, and `ended` a little after its goals are met. */
+/** A step has `opened` after its own actions, `acted` after the learner's, and `ended` soon after its goals are met. */
 export type StepMoments = Record<'began' | 'opened' | 'acted' | 'ended', RecordedMoment>;

@@ -1,25 +1,25 @@
 /**
- * A lesson is written for the simulator, whose controls its page does not have. So each instruction to use one is
- * introduced by a link to its step in the simulator. Leaving it out would break the sentences that refer to it.
+ * A lesson's static page has none of the simulator's controls. So each instruction to use one is prefixed with a link
+ * to its step in the simulator. Leaving it out would break the sentences that refer to it.
  */
 import { t } from '@lingui/core/macro';
 import type { Block, Inline, Text } from '../format/blocks.ts';
 import { CONTROL_LABELS } from '../steps/control-labels.ts';
 import { PRESS } from '../steps/named-parts.ts';
 
-/** In English or German. A false match only adds a link. */
+/** Matches an English or German word for operating a control. A false match only adds a link. */
 const GESTURE = new RegExp(
   `(?<!\\p{L})((${PRESS})e?|[Dd]rag|[Hh]over|[Zz]iehe (am|an)|[Bb]utton|[Mm]en[uü]|Knopf|Schaltfläche|Rechtsklick)(?!\\p{L})`,
   'u',
 );
-/** These controls change the cluster or its time. The labels of the others are also terms, such as Raft and Filter. */
+/** The labels of the controls that change the cluster or its time. Other labels are also terms, such as Raft. */
 const LABELS = new Set(
   (['faults', 'moves', 'scale', 'send', 'history', 'tools'] as const).flatMap((part) =>
     Object.entries(CONTROL_LABELS[part] ?? {}).flat(),
   ),
 );
 
-/** The whole of an exercise needs the simulator. */
+/** Prefixes a challenge with a link to the simulator, which all of it needs. */
 export function asExercise(blocks: readonly Block[], url: string): Block[] {
   return [{ kind: 'note', text: [{ kind: 'link', text: t`Do this exercise in the simulator.`, url }] }, ...blocks];
 }

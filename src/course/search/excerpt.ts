@@ -1,4 +1,4 @@
-/** Prepares a passage's text for a list of results. */
+/** Highlights the matching words of a passage for the list of search results. */
 import { stemsOf, WORD } from './words.ts';
 
 export interface Piece {

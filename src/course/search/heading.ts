@@ -1,4 +1,4 @@
-/** Names a result, and where it comes from. */
+/** Builds the heading of a search result: its group, such as Glossary, and its title. */
 import { t } from '@lingui/core/macro';
 import type { Passage } from './passage.ts';
 

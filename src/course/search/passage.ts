@@ -1,6 +1,6 @@
 /** The unit of the search: a few sentences that can be read by themselves. The build collects them (`sources`). */
 
-/** Relative to the simulator. */
+/** The URL of all passages, relative to the simulator. */
 export const PASSAGES_FILE = 'docs/search.json';
 
 export interface Passage {
@@ -13,7 +13,7 @@ export interface Passage {
   text: string;
   /** Further words that find it, such as the English ids of its terms. */
   keywords?: string;
-  /** Says what it is about, in other words. This counts like its text, but is not shown. */
+  /** A paraphrase in a student's words. It is searched like the text, but not shown. */
   purpose?: string;
   /** A command line from a lesson. It is shown, but not searched. */
   example?: string;

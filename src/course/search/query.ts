@@ -1,11 +1,11 @@
-/** Reads a question as a list of concepts, each with the wordings that a passage may use for it. */
+/** Parses a search query into concepts: one for each meaningful word, with its synonyms and completions as wordings. */
 import type { Scope } from './scopes.ts';
 import type { Spelling } from './spelling.ts';
 import { ASKS_FOR_COMMAND, ASKS_FOR_MEANING, COMPARING, SYNONYMS, TOPIC } from './vocabulary.ts';
 import { flagsOf, isFiller, stemOf, stemsOf, wordsOf } from './words.ts';
 
 export interface Wording {
-  /** They have to follow each other. */
+  /** The word stems of a phrase, which must be adjacent in the passage. */
   stems: readonly string[];
   weight: number;
 }
@@ -62,7 +62,7 @@ function conceptOf(stem: string): Concept {
   return { stem, wordings: [{ stems: stem.split(' '), weight: 1 }], weight: isMinor ? TOPIC_WEIGHT : 1 };
 }
 
-/** "How do I" asks for a command, and "what is" for an explanation. */
+/** Returns score factors by kind of passage: "How do I" asks for a command, and "what is" for an explanation. */
 export function kindsAskedFor(query: string): Partial<Scope> {
   const words = ` ${wordsOf(query).join(' ')} `;
   const has = (phrases: string): boolean =>

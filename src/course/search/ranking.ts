@@ -1,4 +1,4 @@
-/** Orders the passages that have a question's words, by how closely they hold them together. */
+/** Ranks the passages that match a search query, by how close together they have its words, and varies the top hits. */
 import type { Passage } from './passage.ts';
 import type { Concept } from './query.ts';
 import { flagsOf, stemsOf } from './words.ts';
@@ -46,7 +46,7 @@ export function hasPhrase({ text, title, source, keywords }: Indexed, phrase: st
   return [text, title, source, keywords].some((field) => field.includes(` ${phrase} `));
 }
 
-/** Rewards words that stand together as in the question, and a term or command that the question names. */
+/** Returns a score factor that rewards words in the query's order, and a term or command that the query names. */
 export function bonusOf(indexed: Indexed, kind: Passage['kind'], concepts: readonly Concept[]): number {
   const pairs = concepts.slice(1).flatMap(({ stem, weight }, at) => {
     const before = concepts[at]!;
@@ -96,7 +96,7 @@ export function varied(ranked: Candidate[]): Passage[] {
     // Only one step of Essentials moves up, or they would crowd out the lesson on the subject.
     const best = chosen.some(({ kind }) => kind === 'step') ? top : essentialFor(top, left);
     const next = stepFor(best, left);
-    // A recap takes the place of the step that has taken its own.
+    // A candidate that was passed over takes the score of the one that replaced it.
     best.score = next.score;
     left.splice(left.indexOf(next), 1);
     const { passage } = next;
@@ -110,19 +110,21 @@ export function varied(ranked: Candidate[]): Passage[] {
   return chosen;
 }
 
-/** Returns the steps that have as much of the question as this step. */
+/** Returns the steps that cover at least as much of the query as this one. */
 function rivalsOf(step: Candidate, sorted: readonly Candidate[]): Candidate[] {
   return sorted.filter(({ passage, covered }) => passage.kind === 'step' && covered >= step.covered);
 }
 
-/** An advanced lesson assumes Essentials, so a step of Essentials that is nearly as good comes first. */
+/**
+ * Returns a step of Essentials that scores nearly as well as an advanced `best`, which builds on it, or else `best`.
+ */
 function essentialFor(best: Candidate, sorted: readonly Candidate[]): Candidate {
   if (!best.passage.isAdvanced) return best;
   const least = best.score * ESSENTIAL_SHARE;
   return rivalsOf(best, sorted).find(({ passage, score }) => !passage.isAdvanced && score >= least) ?? best;
 }
 
-/** A recap is dense and so scores well, but it only repeats the steps of its lesson. */
+/** Replaces a recap by a matching step of its lesson. A recap is dense and scores well, but only repeats the steps. */
 function stepFor(best: Candidate, sorted: readonly Candidate[]): Candidate {
   const { isRecap, lesson } = best.passage;
   if (!isRecap) return best;

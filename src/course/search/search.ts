@@ -1,4 +1,4 @@
-/** The one search of the top bar, the lessons' pages and the manual. */
+/** The full-text search behind the top bar, the lessons' pages and the manual. It runs MiniSearch over passages. */
 import MiniSearch from 'minisearch';
 import { type Piece, piecesOf } from './excerpt.ts';
 import type { Passage } from './passage.ts';
@@ -75,7 +75,7 @@ export class Search {
     });
   }
 
-  /** Returns the lessons whose title or description has the whole query, titles first, or else the hits' lesson with the closest title. */
+  /** Returns the lessons whose title or description matches the whole query, or else the hits' best-named lesson. */
   lessonsOn(query: string, hits: readonly Hit[]): Passage[] {
     const matches = conceptsOf(query, this.spelling, this.programs).map((concept) => this.matches(concept));
     const isLesson = ({ kind, lesson }: Passage): boolean => kind === 'lesson' && lesson !== undefined;
@@ -99,20 +99,22 @@ export class Search {
     return query.toLowerCase().replace(WORD, (word) => this.spelling.correct(word).join(' '));
   }
 
-  /** Tells `docker node ls -q` from the question `docker swarm ports`. */
+  /** Returns true for a command such as `docker node ls -q`, and false for a question such as `docker swarm ports`. */
   isCommand(line: string): boolean {
     const spaced = `${line.replace(/\s+/g, ' ')} `;
     return this.passages.some(({ command }) => command !== undefined && spaced.startsWith(`${command} `));
   }
 
-  /** A question that only compares two terms begins with both definitions. */
+  /** Returns both definitions if the query only compares two glossary terms. */
   private compared(query: string): Passage[] {
     const sides = sidesOf(this.corrected(query)).map((side) => ` ${side.join(' ')} `);
     const terms = this.passages.filter(({ kind }, id) => kind === 'term' && sides.includes(this.indexed[id]!.title));
     return terms.length === 2 ? terms : [];
   }
 
-  /** Each concept counts once, by its best wording. A passage that lacks some of them loses more than their share. */
+  /**
+   * Scores the passages. Each concept counts once, by its best wording, and missing ones cost more than their share.
+   */
   private scores(concepts: readonly Concept[]): Map<number, Match> {
     const sums = new Map<number, Match>();
     for (const concept of concepts)

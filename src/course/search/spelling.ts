@@ -1,4 +1,4 @@
-/** Corrects and completes words from those that the passages contain. */
+/** Corrects and completes the words of a search query, with the words of the passages as its dictionary. */
 import SearchableMap from 'minisearch/SearchableMap';
 import { IS_GERMAN, stemOf } from './words.ts';
 
@@ -33,7 +33,7 @@ export class Spelling {
     return found.slice(0, MAX_COMPLETIONS).map(([word]) => word);
   }
 
-  /** Returns the word that was probably meant, or the two that were run together. Names with digits stay as they are. */
+  /** Returns the word that was probably meant, or the two that were run together. Names with digits are kept. */
   correct(word: string): string[] {
     if (word.length < 4 || /\d/.test(word) || this.knows(word)) return [word];
     const folded = IS_GERMAN ? foldUmlauts(word) : word;
@@ -48,7 +48,7 @@ export class Spelling {
 
   private nearest(word: string, slips: number): [string] | null {
     const [best] = [...this.counts.fuzzyGet(word, 2)]
-      // Two swapped letters are two edits, but one slip.
+      // Two swapped letters are two edits, but one typo.
       .filter(([other, [, edits]]) => edits <= slips || lettersOf(other) === lettersOf(word))
       .sort(([, [a]], [, [b]]) => b - a);
     return best ? [best[0]] : null;

@@ -1,7 +1,7 @@
-/** The words that a query may use without the course using them. A translation adds its own to the English ones. */
+/** The search's stop words and synonyms. A translation adds its own to the English ones. */
 import { t } from '@lingui/core/macro';
 
-/** These mean nothing in a question. */
+/** The stop words, which the search ignores. */
 export const FILLERS: string = [
   'a an the this that these those it its they them their there i me my we our you your s of to in on at for from by with into',
   'as about and or but if so than then is are was were be been being am do does did have has had can could should would will may',

@@ -15,7 +15,7 @@ export const fold = (text: string): string => text.normalize('NFD').replace(/\p{
 const fillers = new Set(fold(FILLERS).split(' '));
 export const isFiller = (word: string): boolean => fillers.has(word);
 
-/** `nextIndex` is two words, and "doesn't" is "does not". */
+/** Splits a text into lower-case words. `nextIndex` is two words, and "doesn't" is "does not". */
 export function wordsOf(text: string): string[] {
   const spaced = text
     .replace(/(\p{Ll}{2})(\p{Lu})/gu, '$1 $2')
@@ -23,7 +23,7 @@ export function wordsOf(text: string): string[] {
   return fold(spaced).match(WORD) ?? [];
 }
 
-/** A flag counts as a whole, besides its words. */
+/** Returns the flags in a text. A flag is indexed as a whole, besides its words. */
 export const flagsOf = (text: string): string[] => [...text.matchAll(FLAG)].map(([, name]) => `--${name}`);
 
 export const IS_GERMAN: boolean = i18n.locale === 'de';

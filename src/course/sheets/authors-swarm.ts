@@ -1,4 +1,7 @@
-/** Collects what a sheet reveals about the swarm on which it was written. */
+/**
+ * Collects the join tokens, addresses and ids of the swarm on which a lab sheet (an imported tutorial) was written, so
+ * that `fill-in.ts` can replace them with those of the simulated swarm.
+ */
 import { isInit, isJoin, MAX_EXAMINED, remoteOf } from './command-shapes.ts';
 import type { Stretch } from './read-code.ts';
 import type { AuthorsSwarm, Role } from './sheet.ts';
@@ -53,7 +56,7 @@ export function hostAddresses(
   return owners;
 }
 
-/** An address is described by the text in front of it, as in the output of `inspect`. */
+/** The length of the text in front of an address that is kept to identify it, as in the output of `inspect`. */
 const DESCRIBING_CHARACTERS = 400;
 
 export function printedAddresses(stretches: readonly Stretch[]): AuthorsSwarm['printedAddresses'] {
@@ -70,7 +73,7 @@ export function printedAddresses(stretches: readonly Stretch[]): AuthorsSwarm['p
   return printed;
 }
 
-/** The words of each printed row that begins with an id. */
+/** Returns the words of each printed row that begins with an id, by the prefix of that id. */
 export function printedRows(stretches: readonly Stretch[]): Map<string, string[]> {
   const rows = stretches.flatMap(
     ({ kind, text }) => (kind === 'output' && text.match(/^[a-z\d]{12,64}[ \t].{1,400}/gm)) || [],

@@ -1,10 +1,10 @@
-/** Finds the commands that a sheet shows and that got no button, so that a trial does not pass over them. */
+/** Finds the commands in a lab sheet that got no Run button, so that "Try this sheet" can report them. */
 import { isUsage, looksLikeCommand, MAX_EXAMINED } from './command-shapes.ts';
 import { dockerCall } from './marked-commands.ts';
 import type { Listing } from './read-prose.ts';
 import type { Part, Sheet, SheetBlock } from './sheet.ts';
 
-/** Docker prints these in its advice and help. */
+/** Matches the advice and help in which Docker itself prints commands. */
 const PRINTED_BY_DOCKER = /swarm join|--help|, docker |^\s*(usage|aliases)/i;
 
 export function buttonlessIn(blocks: readonly SheetBlock[], listings: readonly Listing[]): Sheet['buttonless'] {
@@ -26,7 +26,7 @@ export function buttonlessIn(blocks: readonly SheetBlock[], listings: readonly L
   return blocks.flatMap((block, index) => inBlock(block).map((command) => ({ command, block: index })));
 }
 
-/** Prose often only names a command, so there it counts only with a flag. */
+/** Returns the commands in a line. Prose often only names a command, so there it counts only with a flag. */
 function commandIn(whole: string, isProse: boolean): string[] {
   const text = whole.slice(0, isProse ? 10 * MAX_EXAMINED : MAX_EXAMINED);
   if (!isProse && PRINTED_BY_DOCKER.test(text)) return [];

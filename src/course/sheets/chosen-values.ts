@@ -1,4 +1,4 @@
-/** After a command has failed for a name that this swarm lacks, the user chooses another. It then replaces that name throughout. */
+/** Applies the user's replacements for names in a lab sheet that the swarm does not have, such as a missing service. */
 import { type Lack, NAME_KINDS } from '../../protocol/sheet-trial.ts';
 import { isLaptop } from '../../protocol/start.ts';
 import { candidatesOf, objectKindAfter } from './object-values.ts';
@@ -16,7 +16,7 @@ export function chosenValue(place: Place): Found | null {
   return kind ? { key: keyOf({ kind, name }), value: null, choices: choicesFor(kind, place) } : null;
 }
 
-/** Returns the keys of the chosen values whose own names the swarm has by now. A command must then mean the real thing. */
+/** Returns the keys of the replacements that are obsolete, because the swarm now has an object of the original name. */
 export function needlessChoices(
   values: Place['values'],
   { machines, services, networks = [] }: Place['snapshot'],

@@ -1,4 +1,7 @@
-/** Sheets give a command with placeholders, and then an example of it. A host can enter a swarm only once. */
+/**
+ * Tutorials often give `swarm init` or `swarm join` with placeholders, and then an example. A host can enter a swarm
+ * only once, so only the example keeps its Run button.
+ */
 import { isInit, isJoin } from './command-shapes.ts';
 import { onlyShow } from './name-files.ts';
 import type { Stretch } from './read-code.ts';

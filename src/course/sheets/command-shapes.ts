@@ -1,4 +1,4 @@
-/** Recognises commands by their wording. */
+/** Recognises commands in the text of a lab sheet (an imported tutorial), with regular expressions. */
 import { isOneEditApart } from '../../lib/spelling-suggestions.ts';
 
 /** Only the beginning of a line is examined, so that a hostile one takes no longer than any other. */
@@ -34,7 +34,7 @@ const DOCKER =
 const LACKS_ARGUMENTS =
   /^(?:sudo )?docker[ -](?!node ps|compose)\w+ (?:join|join-token|ps|create|update|inspect|rm|scale|logs|rollback|promote|demote|deploy|services|run|exec|ssh|env|ip|stop|kill)$/;
 
-/** A synopsis, such as `docker swarm init [OPTIONS]`. */
+/** Returns true for a synopsis, such as `docker swarm init [OPTIONS]`. */
 export const isUsage = (text: string): boolean =>
   /\[(OPTIONS|COMMAND|flags|[A-Z=]+\.\.\.)\]|^docker (service \w+|run) (\.\.\.|…)$/i.test(text);
 
@@ -45,7 +45,7 @@ export const isWholeCommand = (text: string): boolean =>
   !isUsage(text) &&
   !/ (\.\.\.|…)/.test(text);
 
-/** The beginning of a command, on one line and with single spaces. */
+/** Returns the beginning of a command on one line, with single spaces, and without `sudo` or a comment. */
 export const flatten = (command: string): string =>
   command
     .slice(0, MAX_EXAMINED)
@@ -62,20 +62,20 @@ export const needsManager = (command: string): boolean =>
     command,
   );
 
-/** The host to which a command logs in, without running anything there. */
+/** Returns the host to which a command logs in, without running anything there. */
 export const loginOf = (command: string): string | undefined =>
   /^(?:docker-machine ssh|vagrant ssh|multipass shell|ssh(?: -[ipol] \S+)*) (?:\S+@)?([\w.-]+|<[^<>]+>)$/.exec(
     command,
   )?.[1];
 
-/** The machine on which a command runs another one. */
+/** Returns the machine on which `docker-machine ssh` runs a command. */
 export const remoteOf = (command: string): string | undefined => /^docker-machine ssh ([\w.-]+) /.exec(command)?.[1];
 
 const SPACE = String.raw`(?:[ \t]|\\\n){1,40}`;
 const HOST = String.raw`("?\$\{?\w+\}?"?|[A-Za-z][\w.-]{0,62})`;
 const IN_MACHINE = `(?:multipass exec|vagrant ssh) ${HOST}${SPACE}(?:(?:--|-c)${SPACE}|(?=sudo |docker ))`;
 const IN_CONTAINER = `(?:sudo )?docker (?:container )?exec (?:-[it]{1,2} ){0,2}${HOST}${SPACE}`;
-/** Stands in front of a command for another machine or a container, and captures the one or the other. */
+/** Matches a prefix that runs a command in another machine or a container, and captures the one or the other. */
 export const WRAPPER = new RegExp(`${IN_MACHINE}|${IN_CONTAINER}`, 'g');
 
 interface RemoteCommand {
@@ -95,7 +95,7 @@ export function remoteCommand(text: string): RemoteCommand | undefined {
   return { host, isContainer: container !== undefined, inner };
 }
 
-/** Cloud providers append an id to a host's name, which sheets leave out of their prompts. */
+/** Removes the id that cloud providers append to a host's name, and that tutorials leave out of their prompts. */
 export const withoutCloudId = (name: string): string => name.replace(/-[\da-f]{8}[\w.-]*$/, '');
 
 export const isManagerName = (name: string): boolean =>

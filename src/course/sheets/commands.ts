@@ -1,6 +1,6 @@
 /**
- * Finds where commands end. The shell's parser cannot do that here: placeholders such as `<token>` are syntax errors,
- * and asking it after every line would take quadratic time.
+ * Splits the code of a lab sheet into shell commands. The shell's parser cannot do that here: placeholders such as
+ * `<token>` are syntax errors, and asking it after every line would take quadratic time.
  */
 
 /** Returns the whole commands of a text, without the comments and blank lines between them. */
@@ -52,7 +52,7 @@ export class CommandScanner {
     return this.#delimiter !== '' && this.#lastToken !== '\\';
   }
 
-  /** The next line is data. */
+  /** True if the next line is inside a here-document or a quoted string. */
   get isLiteral(): boolean {
     return this.isInHereDocument || this.#quote !== '';
   }

@@ -1,4 +1,6 @@
-/** Run types into a host's shell, so a command that the sheet types into a container's shell gets a `docker exec` of its own. */
+/**
+ * Rewrites the commands that a lab sheet types into a container's shell as `docker exec`, since Run uses the host's.
+ */
 import { onlyShow } from './name-files.ts';
 import { commandStretch, type Stretch } from './read-code.ts';
 

@@ -18,7 +18,7 @@ function rowsOf(command, prefix) {
 test("the table is the command line's own", async () => {
   const rows = dockerCommands.flatMap((command) => rowsOf(command, '')).sort();
   await expect(`/**
- * Each command of \`docker\`, with its least and most arguments. If there is a most, its flags without a value follow.
+ * Each command of \`docker\`, as \`command|min arguments|max arguments|boolean flags\`. Flags are listed only with a max.
  * The page needs this without the command line's code. \`npx vitest run docker-grammar --update\` writes it.
  */
 export const DOCKER_GRAMMAR: string = \`${rows.join('\n')}\`;

@@ -1,5 +1,5 @@
 /**
- * Each command of `docker`, with its least and most arguments. If there is a most, its flags without a value follow.
+ * Each command of `docker`, as `command|min arguments|max arguments|boolean flags`. Flags are listed only with a max.
  * The page needs this without the command line's code. `npx vitest run docker-grammar --update` writes it.
  */
 export const DOCKER_GRAMMAR: string = `attach|1|1|--no-stdin --sig-proxy

@@ -1,6 +1,6 @@
 /**
- * Takes the code blocks out of a sheet before the Markdown lexer sees it. They can then have any length and any
- * indentation, as they can in the dialects that sheets were written for.
+ * Takes the code blocks out of a lab sheet before the Markdown lexer sees it. They can then have any length and any
+ * indentation, as they can in the Markdown dialects that tutorials are written for.
  */
 import { withoutTags } from './html.ts';
 

@@ -1,4 +1,4 @@
-/** Recognises the files that a sheet shows, and finds their names. */
+/** Recognises the files that a lab sheet shows in code blocks, such as a Dockerfile, and finds their names. */
 
 interface FileType {
   /** Matches the names that such a file can have. */
@@ -7,11 +7,11 @@ interface FileType {
   usual?: string;
   /** Commands print such text too, so it is a file only if it is named. */
   mayBeOutput?: boolean;
-  /** Saving it would replace the whole file by a few of its lines. */
+  /** The block is only a part of a file, so saving it would destroy the rest. */
   isExcerpt?: boolean;
 }
 
-/** Compose looks for these. */
+/** The file names that Compose looks for by default. */
 export const COMPOSE_NAMES = ['compose.yaml', 'docker-compose.yml', 'compose.yml', 'docker-compose.yaml'];
 
 const YAML = /\.ya?ml$/;

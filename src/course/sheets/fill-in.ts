@@ -1,4 +1,4 @@
-/** Finds what a text has from its author's swarm or leaves to the reader, and puts this swarm's values there. */
+/** Replaces the placeholders in a lab sheet, and its author's tokens, addresses and ids, with this swarm's values. */
 import { ADDRESS, ID_PREFIX, TOKEN } from './authors-swarm.ts';
 import { chosenValue } from './chosen-values.ts';
 import {
@@ -43,7 +43,7 @@ const CANDIDATE = new RegExp(
   'gu',
 );
 const NAMES_ADDRESS = /(?<![a-z])ip(?![a-z])|addr|adresse|(manager|master|node|host|public|private)ip/i;
-/** A placeholder without brackets, such as `MANAGER_IP` or `container_id`. */
+/** Matches a placeholder without brackets, such as `MANAGER_IP` or `container_id`. */
 const BARE =
   /^(?:(?:[a-z\d]+[_-]){1,3}ip|ip(?:[_-][a-z\d]+){1,3}|(?:your|container|node|service|task)[\w-]{0,20}(?:id|name)\d?|[\w-]*(?:your[_-][\w-]+|[_-]here))$/i;
 const BARE_IN_CAPITALS = /^([A-Z\d]+[_-])*(IP|HOST|PORT|NODE|SERVICE|CONTAINER|STACK|ID|NAME)([_-][A-Z\d]+)*$/;
@@ -54,7 +54,7 @@ const ABBREVIATED_ID = /^[\da-f]{3,11}$/;
 const OTHER_INTERFACE = /^(eth[1-9]|en[ops]\d\w*)$/;
 const BEFORE_INTERFACE = /(^|\(|sudo )(ifconfig|ip [^|;]*(show|dev|ls|s)) $/;
 const BEFORE_URL_HOST = /^(curl|wget) (-\S+ )*(http:\/\/)?$/;
-/** Such a name, as in `http://address-of-a-node`, describes a host. */
+/** Matches a name that only describes a host, as in `http://address-of-a-node`. */
 const DESCRIBES_HOST =
   /^(?=.*[_-])(?=(.*[_-])?(address|addr|ip|node|host|server|machine|vm|manager|worker)([_-]|$))[a-z_-]+$/i;
 
@@ -91,13 +91,13 @@ export function fillIn(text: string, context: FillContext): Piece[] {
   return [...pieces, text.slice(taken)].filter((piece) => piece !== '');
 }
 
-/** Returns null while a value is missing. */
+/** Joins the pieces of a text. Returns null while a value is missing. */
 export function filledText(pieces: readonly Piece[]): string | null {
   const texts = pieces.map((piece) => (typeof piece === 'string' ? piece : piece.value));
   return texts.includes(null) ? null : texts.join('');
 }
 
-/** Returns null for a word that stays as it is. */
+/** Returns the replacement for a word, or null if it stays as it is. The first rule that matches decides. */
 function find(place: Place): Found | null {
   const { written, before, after, command, sheet } = place;
   if (LABSPACE_VARIABLE.test(written)) return { value: null };
@@ -118,11 +118,11 @@ function find(place: Place): Found | null {
       (isQualified && written.startsWith(`${name}.`)) ||
       (/\d/.test(written) && name.toLowerCase() === written.toLowerCase()),
   );
-  if (host)
-    return /(join-token( -\S+)* |role\W{1,4}|--name[ =]|[\w-]\/|-)$/.test(before) ||
-      (!command && !before.includes('hostname'))
-      ? null
-      : { value: renamed(host, place) };
+  if (host) {
+    const isRoleOrOtherName = /(join-token( -\S+)* |role\W{1,4}|--name[ =]|[\w-]\/|-)$/.test(before);
+    const meansHost = !isRoleOrOtherName && (command !== '' || before.includes('hostname'));
+    return meansHost ? { value: renamed(host, place) } : null;
+  }
   const isQuoted = before.split(/['"]/).length % 2 === 0;
   const isBracketed = written.startsWith('<') || (command !== '' && !isQuoted && /^[[{(]/.test(written));
   const isBare =

@@ -1,4 +1,4 @@
-/** Guesses a sheet's hosts from its prompts, terminals, commands and printed lists of nodes. */
+/** Guesses the hosts that a lab sheet needs from its prompts, terminals, commands and printed lists of nodes. */
 import { maxMachines } from '../../content/scenarios/scenarios.ts';
 import { isOneEditApart } from '../../lib/spelling-suggestions.ts';
 import { LAPTOP } from '../../protocol/start.ts';
@@ -90,7 +90,7 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
   return { start: init ? 'hosts' : 'swarm', hosts };
 }
 
-/** A running cluster keeps its hosts. The first of the `guessed` ones is its first. Each other is its namesake, or else an unused one, or else new. */
+/** Maps the `guessed` hosts onto a running cluster: first to first, others by name, else to an unused or new host. */
 export function continuedSetup({ start, hosts: running }: Setup, guessed: readonly string[]): Setup {
   const [leader, ...others] = running;
   const unused = others.filter((host) => !guessed.includes(host, 1));
@@ -101,7 +101,7 @@ export function continuedSetup({ start, hosts: running }: Setup, guessed: readon
   return { start, hosts: [...hosts, ...unused].slice(0, maxMachines) };
 }
 
-/** A host that only one prompt names, with a letter more or less than a frequent one, is that host. */
+/** Corrects a host name that only one prompt has, if it is a frequent one with a letter more or less. */
 export function correctHostTypos(stretches: readonly Stretch[]): void {
   const counts = new Map<string, number>();
   for (const { host } of stretches) if (host) counts.set(host, (counts.get(host) ?? 0) + 1);
@@ -117,7 +117,7 @@ export function correctHostTypos(stretches: readonly Stretch[]): void {
 
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, index) => `node${index + 1}`);
 
-/** A host is named once, whatever its case or domain. */
+/** Returns the distinct valid host names, ignoring their case and domain. */
 function namesAmong(written: readonly (string | undefined)[]): string[] {
   const all = new Set(written);
   const names = written.map((name) => {

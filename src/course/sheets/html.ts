@@ -1,4 +1,4 @@
-/** Reduces a sheet's HTML to text. Unknown tags stay, because they are usually placeholders such as `<token>`. */
+/** Reduces a lab sheet's HTML to text. Unknown tags stay, because they are usually placeholders such as `<token>`. */
 
 const TAG =
   /<\/?(?:a|b|i|u|p|s|em|strong|span|div|br|hr|h[1-6]|[uod]l|li|d[td]|table|t[rdh]|thead|tbody|code|pre|kbd|tt|img|center|font|details|summary|su[bp]|small|mark|ins|del|figure|figcaption|blockquote|section|article|iframe|video|picture|svg|script|style|form|input|button|html|head|body|meta|link)(?:\s[^<>]{0,2000})?\/?>/gi;

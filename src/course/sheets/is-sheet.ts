@@ -1,4 +1,4 @@
-/** Tells a lab sheet from a file in one of our own formats, even if that has a mistake. */
+/** Distinguishes a lab sheet (any Markdown tutorial) from a lesson, talk or assignment, even one with a mistake. */
 
 const OWN_MARK = /^(swarmscope\w*|moment|vary) *:/m;
 const OWN_BLOCK = /^(```|~~~)[`~]{0,9}(setup|step|do|predict|goals|hints|solution|wrong|figure|stop|scene) *$/m;
@@ -19,7 +19,9 @@ export function isSheet(text: string, name = ''): boolean {
   return own === 0 || own < fields.length - own;
 }
 
-/** Also evens out line ends, and drops control characters, which a terminal would obey. */
+/**
+ * Splits off the front matter. Also normalises line ends, and drops control characters, which a terminal would obey.
+ */
 export function splitFrontMatter(text: string): { front: string; body: string } {
   const source = text
     .replace(/\x1b\[[\d;]*m/g, '')

@@ -1,4 +1,4 @@
-/** Writes a sheet as the draft of a lesson: a step for each heading, and a button for each command and file. */
+/** Converts a lab sheet to the draft of a lesson: a step for each heading, and a button for each command and file. */
 import { t } from '@lingui/core/macro';
 import { hostsNamed, scenarios } from '../../content/scenarios/scenarios.ts';
 import { isLaptop } from '../../protocol/start.ts';
@@ -44,7 +44,7 @@ export function lessonDraft(sheet: Sheet, document: SheetDocument): string {
   ].join('\n\n')}\n`;
 }
 
-/** The remainder of a lesson's limits, less a reserve for the front matter and the notes. */
+/** The characters and lines that a lesson may still take, less a reserve for the front matter and the notes. */
 class Room {
   #characters = MAX_BODY - 1000;
   #lines = MAX_LINES - 20;
@@ -112,7 +112,7 @@ function writeBlock(block: SheetBlock, adapt: Adapt): string[] {
           .join('\n'),
       );
     case 'image':
-      // A lesson would load it without asking.
+      // The image becomes a link, because a lesson would load it without asking.
       return writeText([
         { kind: 'link', text: block.alt, url: block.address.startsWith('data:') ? '' : block.address },
       ]);
@@ -153,7 +153,7 @@ function writePart(part: Part, adapt: Adapt): string[] {
   return [...show(part.text), ...(button(host, save) ?? [])];
 }
 
-/** A lesson's button holds one line. */
+/** Rewrites a command as one line, which is all that a lesson's button holds. */
 function onOneLine(command: string): string {
   if (!/(?<!\\)\n/.test(command)) return command.replace(/ ?\\\n\s*/g, ' ');
   return `eval $'${command.replace(/[\\']/g, '\\$&').replaceAll('\n', '\\n')}'`;

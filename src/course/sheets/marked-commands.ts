@@ -1,4 +1,4 @@
-/** Finds a command in a line by the command line's grammar, whatever marker precedes it and whatever remark follows. */
+/** Finds a docker command in a line of a lab sheet, between any marker (such as `↳`) and any remark that follows. */
 import { isUsage, isWholeCommand, looksLikeCommand, MAX_EXAMINED } from './command-shapes.ts';
 import { DOCKER_GRAMMAR } from './docker-grammar.ts';
 
@@ -18,10 +18,10 @@ const GRAMMAR = new Map(
 );
 
 const MAX_MARKER = 60;
-/** A few words that end in a symbol or a number of a list. Quotes cite a command, and these other symbols are the shell's. */
+/** Matches a few words that end in a symbol or a list number. Quotes and the shell's operators do not count. */
 const MARKER =
   /^(?![#+]|\/\/)(?:[^\s'"`“‘]+ +){0,3}[^\s'"`“‘]*(?:[^\p{L}\d\s'"`“‘([{=,.|&;/\\_-]|(?<![\p{L}\d])-|\d\.)$/u;
-/** These begin a line of help, of an error or of a YAML file. */
+/** Matches the labels that begin a line of help, of an error or of a YAML file. */
 const LABELS_OTHER_TEXT = /^(usage|aliases|error|warning|(- )?(command|entrypoint|run|script|test|cmd|shell)) ?:$/i;
 const NAMES_HOST = /\w@([\w.-]*\w)|^\W*((?:node|manager|worker|master)-?\d+)\W*$/;
 const WORD = /(?:<[^<>]{1,60}>|\$\([^()]*\)|"[^"]*"|'[^']*'|\S)+/g;
@@ -29,7 +29,7 @@ const ARROW = /^(?:[\u2190-\u21FF\u2794-\u27BE\u27F5-\u27FF]|-+>$|<-+$|=>$|<=$|:
 /** In these scripts, a remark needs no sign and no space. */
 const UNSPACED_REMARK =
   /^(.{0,60}?docker[^"'<#]*?)([\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\uFF01-\uFF20].*)/u;
-/** No name of a service or container looks like this. */
+/** Matches a word of a sentence, which cannot be the name of a service or container. */
 const IN_SENTENCE = /^(the|for|of|to|and|is)$|\w,$/;
 const SHELL_OPERATOR = /^(?:[|;&#]|\d?>|<+$|<<)|;$/;
 
@@ -75,7 +75,7 @@ export function commandInProse(line: string): MarkedCommand | null {
   };
 }
 
-/** No shell command has an arrow between its words. */
+/** Splits a line at an arrow, which begins a remark because no shell command has one between its words. */
 export function beforeArrow(line: string): Pick<MarkedCommand, 'command' | 'remark'> {
   const words = wordsOf(line).filter(({ index }) => index > 0);
   const end = words.find(({ 0: word }) => ARROW.test(word) || word.startsWith('#'));
@@ -88,12 +88,12 @@ const wordsOf = (line: string): RegExpExecArray[] => [...line.slice(0, MAX_EXAMI
 interface DockerCall {
   least: number;
   most: number;
-  /** Those up to the first operator of the shell. They are exact only if there is a `most`. */
+  /** The arguments up to the first shell operator. They are exact only if `maxOperands` is finite. */
   operands: RegExpExecArray[];
   hasFlags: boolean;
 }
 
-/** Returns null unless the line begins with a command that `docker` has. */
+/** Parses a line that begins with a command of `docker`. Returns null for any other line. */
 export function dockerCall(line: string): DockerCall | null {
   const [program, ...words] = wordsOf(line).slice(line.startsWith('sudo ') ? 1 : 0);
   if (program?.[0] !== 'docker') return null;

@@ -1,8 +1,8 @@
-/** Names a sheet's files by the commands around them. */
+/** Gives the files that a lab sheet shows their paths, from the commands around them, such as `vim app.yml`. */
 import { editedFile, fileTypeOf, openedFile } from './file-shapes.ts';
 import type { Stretch } from './read-code.ts';
 
-/** Leaves a command without a button, because another button does its work. */
+/** Turns a command into plain output without a Run button, because another button does its work. */
 export function onlyShow(stretch: Stretch): void {
   stretch.kind = 'output';
   stretch.command = '';
@@ -44,7 +44,7 @@ export function nameFiles(stretches: readonly Stretch[]): void {
   }
 }
 
-/** A block with less than half the lines that its file already has shows a change. Saving it would destroy the rest. */
+/** Clears the path of a block with under half the lines of its file so far. Saving it would destroy the rest. */
 function unnameExcerpts(stretches: readonly Stretch[]): void {
   const earlier = new Map<string, string[]>();
   for (const stretch of stretches) {

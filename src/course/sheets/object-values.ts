@@ -1,4 +1,4 @@
-/** The nodes, containers, services, tasks and networks that stand in for those of a sheet. */
+/** Finds the simulated node, container, service, task or network that replaces an id or placeholder in a lab sheet. */
 import { t } from '@lingui/core/macro';
 import { type Found, hostNamedIn, type Place, renamed } from './swarm-values.ts';
 
@@ -30,7 +30,7 @@ export function objectKindAfter(before: string, written: string): Kind | null {
   return verb === 'inspect' ? (KINDS.find((kind) => written.toLowerCase().includes(kind)) ?? 'any') : 'container';
 }
 
-/** `row` is what the sheet prints beside the author's id. */
+/** Returns the replacement for an object's id or placeholder. `row` is what the sheet prints beside the author's id. */
 export function objectValue(place: Place, kind: Kind, row: readonly string[]): Found {
   const candidates = candidatesOf(kind, place);
   const clues = [...row, place.written].flatMap((word) => [renamed(word, place), ...taskNames(word)]);

@@ -1,4 +1,4 @@
-/** Recognises links that lead into the cluster. */
+/** Recognises the links in a lab sheet that lead into the cluster, and so open in the simulated Browser tab. */
 import { percentDecoded } from '../../lib/percent-decoded.ts';
 import type { SheetInline } from './sheet.ts';
 

@@ -1,4 +1,7 @@
-/** Follows a sheet from top to bottom as its reader would, and gives each command and file a host. */
+/**
+ * Decides on which host each command and file of a lab sheet belongs. It follows the sheet from top to bottom as a
+ * reader would, and tracks logins, `DOCKER_HOST` and which hosts have joined the swarm.
+ */
 import { t } from '@lingui/core/macro';
 import { maxMachines } from '../../content/scenarios/scenarios.ts';
 import { LAPTOP } from '../../protocol/start.ts';
@@ -30,7 +33,7 @@ const ADVERTISED_MACHINE = /-addr[ =]"?(?:\$\(|`)docker-machine ip ([\w.-]+)/;
 const LEAVES = /^docker swarm leave( -f| --force)?$/;
 
 export class Placement {
-  /** Grows if more hosts join than the sheet has named. */
+  /** The hosts' names. The list grows if more hosts join than the sheet has named. */
   readonly hosts: string[];
   /** The role in which each host first joins. */
   readonly roles = new Map<string, Role>();
@@ -41,7 +44,7 @@ export class Placement {
   readonly #tokens: ReadonlyMap<string, Role>;
   readonly #members = new Map<string, Role>();
   readonly #founders = new Set<string>();
-  /** The hosts that join at a prompt of their own. */
+  /** The hosts whose join command has a prompt that names them. */
   readonly #prompted: ReadonlySet<string | undefined>;
   /** The values that `DOCKER_HOST` has had. */
   readonly #addresses: string[] = [];
@@ -177,7 +180,7 @@ export class Placement {
     return [{ ...added, host: stretch.host, comments: `# ${reason}` }, stretch];
   }
 
-  /** The addresses are given to the hosts in the order in which the sheet first uses them. */
+  /** Returns the host for a `DOCKER_HOST` address. Addresses are assigned to hosts in the order of their first use. */
   #hostAt(address: string): string | undefined {
     if (address !== '' && !this.#addresses.includes(address)) this.#addresses.push(address);
     return this.hosts[this.#addresses.indexOf(address)];
@@ -233,7 +236,7 @@ export class Placement {
     if (successor && this.#members.get(this.#leader) !== 'Manager') this.#leader = successor;
   }
 
-  /** Sheets say "repeat this on the other hosts", or "paste the printed command". Each such host gets a button. */
+  /** Adds a join command for each remaining host, where a sheet only says "repeat this on the other hosts". */
   #joinTheRest(listings: readonly Listing[]): void {
     const all = listings.flatMap((listing) => listing.stretches.map((stretch) => ({ listing, stretch })));
     const joins = all.filter(

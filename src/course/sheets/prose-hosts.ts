@@ -1,4 +1,4 @@
-/** Reads where the sentence in front of a command tells the reader to run it. */
+/** Finds the hosts that the sentence in front of a lab sheet's command names, as in "run this on each worker". */
 import { isManagerName } from './command-shapes.ts';
 
 export interface NamedHosts {

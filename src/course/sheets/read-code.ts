@@ -1,4 +1,4 @@
-/** Divides a code block into commands, files and printed output. */
+/** Divides a code block of a lab sheet into segments: commands, files and printed output. */
 import {
   flatten,
   isInit,
@@ -22,7 +22,7 @@ export interface Stretch {
   /** A command's flattened text, and otherwise empty. */
   command: string;
   comments?: string;
-  /** At first, only what a prompt or a terminal's number says. */
+  /** The host that the prompt or the terminal's number names. `HostAssignment` fills in the others later. */
   host?: string | undefined;
   path?: string | undefined;
   isInContainer?: boolean;
@@ -30,11 +30,11 @@ export interface Stretch {
   dockerHost?: string;
   /** The sheet names its terminal by a number. */
   isAtTerminal?: true;
-  /** Of a command that is shown as output: true if another button does its work, and false if the user types it. */
+  /** For a command that is shown as output: true if another button does its work, and false if the user types it. */
   isReplaced?: boolean;
 }
 
-/** Each captures the host, if it names one. */
+/** The patterns of shell prompts. Each captures the host, if it names one. */
 const PROMPTS = [
   /^\[([\w.-]+)\] \([\w ]+\) \S+@\S+ [^\s$]+ ?(?:\$ ?|$)/,
   /^(?:\(\w+\) )?\[[\w.-]+@([\w.-]+)[^\]]*\] ?[$#] ?/,
@@ -74,7 +74,7 @@ const isComment = (line: string): boolean => /^\s*(#|\/\/)/.test(line);
 const asComment = (line: string): string => line.trim().replace(/^\/\//, '#');
 export const commandStretch = (text: string): Stretch => ({ kind: 'command', text, command: flatten(text) });
 
-/** Gives each command that follows a marker a usual prompt instead. */
+/** Replaces the marker in front of a command, such as `↳`, with an ordinary prompt. */
 function withUsualPrompts(lines: readonly string[]): string[] {
   const markers = new Set(lines.flatMap((line) => markedCommand(line)?.marker || []));
   return lines.map((line) => {
@@ -85,7 +85,7 @@ function withUsualPrompts(lines: readonly string[]): string[] {
   });
 }
 
-/** `lead` is the text in front of the block. */
+/** Returns the segments of a code block. `lead` is the prose in front of it. */
 export function readCode({ info, text }: Fence, lead: string, readsMarkers: boolean): Stretch[] {
   const file = (path?: string): Stretch[] => [{ kind: 'file', text, command: '', path }];
   const [, attribute, path] = FILE_ATTRIBUTE.exec(info) ?? [];
@@ -117,7 +117,9 @@ export function readCode({ info, text }: Fence, lead: string, readsMarkers: bool
     : stretches;
 }
 
-/** The further lines of a command are taken as `written`. With `isMarked`, the sheet says that the block is to be run. */
+/**
+ * Reads a terminal transcript. Continuation lines come from `written`. `isMarked` means that it is marked to be run.
+ */
 function readSession(
   lines: readonly string[],
   written: readonly string[],

@@ -1,4 +1,4 @@
-/** Reads the Markdown of a sheet. Its code blocks get their parts later, because those depend on the whole sheet. */
+/** Parses the Markdown of one page of a lab sheet. Code blocks get their parts later, from the whole sheet. */
 import { Lexer, type MarkedToken, type Token } from 'marked';
 import { DEEP_NESTING, MAX_PROSE } from '../format/markdown/check-support.ts';
 import { withoutImageData } from '../format/markdown/images.ts';
@@ -20,7 +20,7 @@ export interface Listing {
   lead: string;
   page: number;
   stretches: Stretch[];
-  /** Shared with its block. */
+  /** The same array as in its block, which `readSheet` fills. */
   parts: Part[];
   inline?: Extract<SheetInline, { kind: 'command' }>;
 }
@@ -76,7 +76,7 @@ export class ProseReader {
     }
   }
 
-  /** A repeated heading gets a number, as on GitHub. */
+  /** Registers an anchor at the current block. A repeated heading gets a number, as on GitHub. */
   #anchor(name: string): void {
     const key = anchorKey(name);
     const count = this.#anchorCounts.get(key) ?? 0;
@@ -261,7 +261,7 @@ function commandLine(line: string): Fence | undefined {
   return isCommand || looksLikeCommand(promptOf(text, code !== undefined)?.rest ?? '') ? { info, text } : undefined;
 }
 
-/** The lexer is recursive and not linear, so it gets short texts, cut between blocks where that is possible. */
+/** Cuts the lines into short chunks, between blocks if possible, because the lexer is recursive and not linear. */
 function chunksOf(lines: readonly string[]): string[] {
   const chunks: string[] = [];
   let chunk = '';

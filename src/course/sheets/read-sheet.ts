@@ -1,4 +1,4 @@
-/** Reads any Markdown tutorial as a lab sheet. */
+/** Parses any Markdown tutorial as a lab sheet: finds its commands and files, and guesses the host of each. */
 import { t } from '@lingui/core/macro';
 import { LAPTOP } from '../../protocol/start.ts';
 import { MAX_LESSON } from '../format/lesson-schema.ts';
@@ -15,10 +15,10 @@ import { type Listing, ProseReader } from './read-prose.ts';
 import { moveRemoteCommands } from './remote-commands.ts';
 import type { Part, Sheet, SheetBlock, SheetDocument } from './sheet.ts';
 
-/** That of a container or service, in a command or a stack file. */
+/** Matches the name that a command or a stack file gives to a container or service. */
 const GIVEN_NAME = /(?<=(?:--name[ =]|container_name: )["']?)[\w.-]+|(?<=^ {0,16})[\w-]+(?=: *$)/gm;
 
-/** Throws `BadLesson`. */
+/** Parses all pages, and applies the user's corrections. Throws `BadLesson`. */
 export function readSheet(document: SheetDocument): Sheet {
   const pages = readPages(document);
   const body = pages.map((page) => page.body).join('\n');
@@ -85,14 +85,14 @@ export function readSheet(document: SheetDocument): Sheet {
 interface ReadPage {
   body: string;
   title: string;
-  /** The number that its front matter asks for. */
+  /** The number of terminals that its front matter asks for. */
   terminals: number;
   reader: ProseReader;
   blocks: SheetBlock[];
   anchors: ReadonlyMap<string, number>;
 }
 
-/** A page can also begin with a rule, and have another further down. Front matter has no sentences between its fields. */
+/** Splits off the front matter, unless it has sentences. It is then ordinary text between two horizontal rules. */
 function splitPage(source: string, hasFormat1Parts = false): { front: string; body: string } {
   const split = splitFrontMatter(source);
   const sentences = split.front.split('\n').filter((line) => /^(?![\w."'-]+ *[:=])[^\s#[\]{}-]/.test(line));
@@ -123,7 +123,7 @@ function readPages(document: SheetDocument): ReadPage[] {
   });
 }
 
-/** Consecutive commands on one host share a button. */
+/** Groups a listing's segments into parts. Consecutive commands on one host share a part, and so a button. */
 function partsOf({ stretches, page }: Listing, index: number, home: string): Part[] {
   const parts: Part[] = [];
   for (const { kind, text: own, comments, host = home, path = '' } of stretches) {

@@ -1,13 +1,13 @@
 /**
- * Sheets reach their hosts through Multipass, Vagrant, `DOCKER_HOST`, or containers that run Docker. None of these is
- * simulated, and each host has a terminal, so the command runs there.
+ * Tutorials reach their hosts through Multipass, Vagrant, `DOCKER_HOST`, or containers that run Docker. None of these
+ * is simulated, so this file moves such a command of a lab sheet to the terminal of its host.
  */
 import { isInit, isJoin, remoteCommand, WRAPPER } from './command-shapes.ts';
 import { onlyShow } from './name-files.ts';
 import { commandStretch, type Stretch } from './read-code.ts';
 
 const SHELL = /^(?:\/bin\/)?(?:ba|a)?sh$/;
-/** The simulated hosts do listen on port 2376, which `docker-machine env` names. */
+/** Matches a change of `DOCKER_HOST`, except to port 2376, on which the simulated hosts do listen. */
 const SETS_DOCKER_HOST =
   /^(?:export DOCKER_HOST=["']?(?:(?:tcp|ssh):\/\/)?(?:\w+@)?([\w.-]*)(?::2375)?["']?|unset DOCKER_HOST)$/;
 const CREATES_HOST = /^(?:multipass launch|docker (?:container )?run)\b.* (?:--name|-n)[ =]([\w.-]+)/;

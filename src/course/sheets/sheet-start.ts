@@ -1,4 +1,4 @@
-/** Builds the scenario that a sheet starts from. */
+/** Builds the scenario that a lab sheet starts from: its hosts, their roles and the files in their home directories. */
 import { t } from '@lingui/core/macro';
 import { knownRepositories } from '../../content/examples/known-projects.ts';
 import { lessonScenario } from '../../content/scenarios/lesson-scenario.ts';
@@ -42,11 +42,11 @@ export function startOf(sheet: Sheet, document: SheetDocument): Start {
   return { ...start, hosts: [...managers, ...workers, ...outside], managers: managers.length, workers: workers.length };
 }
 
-/** GitHub's archives have the branch in their name. */
+/** Compares a folder's name, ignoring the branch that GitHub's archives append. */
 export const isFolderNamed = (folder: string, name: string): boolean =>
   name === folder || name === folder.replace(/-(main|master)$/, '');
 
-/** Puts the folder where the sheet first looks for it. */
+/** Returns the files of the sheet's folder, under the directory in which its commands first look for them. */
 function filesOf({ parts }: Sheet, { folder, source }: SheetDocument): Start['files'] {
   if (!folder) return undefined;
   const files = Object.entries(folder.files).filter(([path]) => !/^[/~]|(^|\/)\.\.(\/|$)/.test(path));

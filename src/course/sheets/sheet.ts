@@ -15,7 +15,7 @@ export type SheetInline =
 
 export type SheetText = readonly SheetInline[];
 
-/** A stretch of a code block that has one button at most. */
+/** A section of a code block that has one button at most. */
 export interface Part {
   /** Unique, and derived from the position in the file. Saved corrections refer to it. */
   id: string;
@@ -90,7 +90,7 @@ export interface SheetPage {
   /** Its address, against which its links are resolved. */
   location: string;
   source: string;
-  /** Takes the place of the page's own. */
+  /** Overrides the page's own title. */
   title?: string;
 }
 
@@ -98,18 +98,18 @@ export interface SheetPage {
 export interface SheetDocument {
   /** The text of the first page. */
   source: string;
-  /** That of the first page, if it differs from the sheet's address. */
+  /** The address of the first page, if it differs from the sheet's. */
   location?: string;
   title?: string;
   /** The further pages. */
   pages?: readonly SheetPage[];
-  /** Replaces the guess. */
+  /** The user's choice of hosts, which replaces the guess. */
   setup?: Setup;
   /** The setup of the cluster that was running when the last page was added. It only gains hosts. */
   begun?: Setup;
-  /** Its corrections or ticks are of format 1, which numbered the parts without the commands behind markers, and added fewer joins. */
+  /** Set if saved by format 1, whose part ids skip the commands behind markers, and which added fewer joins. */
   hasFormat1Parts?: true;
-  /** By the id of their part. */
+  /** The user's corrections, by the id of their part. */
   corrections: Readonly<Record<string, Partial<Omit<Part, 'id'>>>>;
   /** The user's own values, by the `key` of their piece. */
   values: Readonly<Record<string, string>>;
@@ -117,7 +117,7 @@ export interface SheetDocument {
   folder?: { name: string; files: Readonly<Record<string, string>> };
 }
 
-/** A stretch of a text: as the sheet has it, or a value that stands in for what its author wrote. */
+/** A piece of a filled-in text: either literal, or a value that replaces what the author has `written`. */
 export type Piece =
   | string
   | {

@@ -1,4 +1,4 @@
-/** The tokens and addresses of the running swarm that stand in for those of a sheet. */
+/** Finds the join tokens and host addresses of the simulated swarm that replace those written in a lab sheet. */
 import { t } from '@lingui/core/macro';
 import type { MachineView, Snapshot } from '../../protocol/snapshot.ts';
 import { isLaptop } from '../../protocol/start.ts';
@@ -19,7 +19,7 @@ export interface FillContext {
   values: Readonly<Record<string, string>>;
 }
 
-/** A word with its surroundings. `command` is empty in a file, and `daemon` is the host that it acts on. */
+/** A word of the sheet with its context. `command` is empty in a file, and `daemon` is the host that it acts on. */
 export interface Place extends FillContext {
   written: string;
   before: string;
@@ -28,7 +28,7 @@ export interface Place extends FillContext {
   daemon: string;
 }
 
-/** Without a `key`, the written word is the key. */
+/** The replacement for a word. Without a `key`, the written word is the key. */
 export type Found = Omit<Exclude<Piece, string>, 'key' | 'written'> & { key?: string };
 
 export const renamed = (host: string, { sheet }: FillContext): string =>

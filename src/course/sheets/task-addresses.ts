@@ -1,4 +1,4 @@
-/** The addresses of tasks and services on overlay networks, which stand in for those that a sheet's author looked up. */
+/** Finds the overlay address of a task or service that replaces one that a lab sheet's author looked up. */
 import type { Found, Place } from './swarm-values.ts';
 
 export interface TaskAddress {
@@ -35,11 +35,11 @@ export function taskAddresses({ network, tasks }: Place['snapshot']): TaskAddres
   return all.map((one) => ({ ...one, label: `${one.label} ${one.value}` }));
 }
 
-/** These show only the containers of their own host. */
+/** Matches the commands that show only the containers of their own host. */
 const SHOWS_OWN_CONTAINERS = /^docker (network inspect|container inspect|inspect|exec .*(ifconfig|ip a|hostname))/;
 const NAMES_VIRTUAL_IP = /VirtualIPs|"VIP": *"$|(nslookup|dig|drill|ping) (\S+ )*(?!tasks\.)[a-z][\w-]*\n/;
 
-/** The printed text around the address narrows the candidates. The user chooses unless one is left. */
+/** Narrows the candidates by the text printed around the address. The user chooses unless exactly one is left. */
 export function taskAddressValue(place: Place, renamed: (host: string) => string): Found {
   const { written, snapshot, sheet } = place;
   const all = taskAddresses(snapshot);

@@ -5,7 +5,7 @@ import { COMPOSE_NAMES, fileNamesIn } from './file-shapes.ts';
 import { dockerCall } from './marked-commands.ts';
 import type { Part } from './sheet.ts';
 
-/** Returns null for a path that leaves the folder, or that is not literal. */
+/** Resolves a path against a directory. Returns null if it leaves the folder, or is not literal. */
 export function joined(directory: string, path: string): string | null {
   if (!/^[\w.~][\w./@+-]*$/.test(path)) return null;
   const segments: string[] = [];
@@ -16,7 +16,7 @@ export function joined(directory: string, path: string): string | null {
   return segments.join('/');
 }
 
-/** The paths are relative to the directory in which the first of the parts begins. */
+/** Returns the paths that the commands use, relative to the directory in which the first part begins. */
 export function filesUsedBy(parts: readonly Part[]): string[] {
   const paths: (string | null)[] = [];
   let directory = '';

@@ -1,6 +1,6 @@
 /**
- * Commands fade over the course: from a button, to a line with gaps, to a request to type them. Only a command that one
- * sentence describes completely can fade, because the lesson's text relies on the button to say what to run.
+ * Help with commands fades over the course: from a button, to a line with gaps, to a request to type them. Only a
+ * command that one sentence describes completely can fade, because the text relies on the button to say what to run.
  */
 import { t } from '@lingui/core/macro';
 import { fenceName, locateTokens, readMoves } from '../format/markdown/read-blocks.ts';
@@ -8,7 +8,7 @@ import { moveOf } from '../format/move.ts';
 
 export type CommandForm = 'button' | 'gaps' | 'typed';
 
-/** The number of completed earlier lessons with a command from which it has gaps, and from which it is typed. */
+/** A command has gaps, or must be typed, once it has appeared in this many completed lessons. */
 const LESSONS_UNTIL = { gaps: 1, typed: 2 } as const;
 
 /** A word of a command. A gap lists the words that fill it, the lesson's own first. */
@@ -48,7 +48,7 @@ const TASKS: Readonly<Record<string, (...values: string[]) => string>> = {
 
 const VALUE = String.raw`([\w~][\w~./:-]*)`;
 const GAP = /^\[(.+)\]$/;
-/** The option may stand anywhere in a command of `docker service`. */
+/** Matches the detach option, which may stand anywhere in a command of `docker service`. */
 const DETACH = /^(-d|--detach)$/;
 
 function wordPattern(word: string): string {

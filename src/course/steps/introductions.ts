@@ -1,4 +1,4 @@
-/** Finds the terms that a student has met by some step. A text introduces a term by linking to it, as in `[a majority](#quorum)`. */
+/** Finds the glossary terms that are introduced by some step. A link introduces one, as in `[a majority](#quorum)`. */
 import { type Text, textsOf } from '../format/blocks.ts';
 import { blocksOf, type Lesson, type Step } from '../format/lesson.ts';
 import { readInline } from '../format/markdown/read-inline.ts';

@@ -4,7 +4,7 @@ import { blocksOf, buttonsOf, type Lesson, type Step } from '../format/lesson.ts
 import { PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
 import { CONTROL_LABELS, FORMER_LABELS } from './control-labels.ts';
 
-/** Descriptions of the parts, and the labels that released lessons rely on. Those match only with their capital letter. */
+/** The words for each part, and the labels that released lessons rely on. Labels match only with their capital. */
 const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
   tasks: [/task|container|service|repli[ck]|stack|dienst/i],
   managers: [/manager|worker|leader|follower|raft|quorum|crown|krone|\belect|\bwahl/i],
@@ -47,7 +47,7 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
 export const PRESS: string = '[Cc]lick|[Pp]ress|[Tt]ap|[Hh]it|[Kk]lick|[Dd]rück|[Tt]ippe';
 const USE = `${PRESS}|[Cc]hoose|[Ss]elect|[Oo]pen|[Uu]s(e|ing)|[Uu]n[dt]er|[Ww]ähle|[Öö]ffne|([Bb]en|[Nn])utze|Menü`;
 
-/** Many labels are everyday words, as in "Add a label", so one counts only where the text treats it as a control. */
+/** Returns patterns for a part's labels used as controls. Many are also everyday words, as in "Add a label". */
 function mentionsOf(part: PagePart): RegExp[] {
   const labels = Object.entries({ ...CONTROL_LABELS[part], ...FORMER_LABELS[part] }).flat();
   if (labels.length === 0) return [];
@@ -69,7 +69,7 @@ export function hasKnownLanguage({ steps }: Lesson): boolean {
   return steps.some((step) => /\b(the|und|ist)\b/i.test(textOf(step)));
 }
 
-/** `networks` are the names of the cluster's networks. Any other name that is not a host's counts as a service or task. */
+/** Returns the parts that a step names. A bold name counts as a task unless it is a host or one of `networks`. */
 export function namedParts(step: Step, networks: readonly string[]): PagePart[] {
   const text = textOf(step);
   const marked = blocksOf(step)

@@ -1,4 +1,4 @@
-/** Decides whether a lesson needs the sidebar's room. The answer holds for all its steps, so that no node moves between them. */
+/** Decides whether a lesson reserves space for the sidebar. That holds for all steps, so that no node moves. */
 import { type Lesson, movesOf } from '../format/lesson.ts';
 import { hiddenParts } from './step-parts.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Decides which parts of the page a step hides. A control is shown in the steps that need it. A layer appears in the first
- * step that needs it, and stays. A step needs what its text names, what its actions and goals are about, and the controls
- * for whatever the learner must do without a button.
+ * Decides which parts of the page a step hides. A control is shown in the steps that need it. A layer appears in the
+ * first step that needs it, and stays. A step needs what its text names, what its actions and goals are about, and the
+ * controls for whatever the learner must do without a button.
  */
 import { isRaftMove } from '../../protocol/faults.ts';
 import { type Check, leavesOf } from '../format/check.ts';
@@ -10,13 +10,13 @@ import { type Move, moveOf } from '../format/move.ts';
 import { DRAWING_LAYERS, DRAWINGS, LAYERS, PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
 import { hasKnownLanguage, namedParts } from './named-parts.ts';
 
-/** A challenge may be solved in any way, so the learner can look at everything, and start a node that is off. */
+/** The parts that a challenge shows. It may be solved in any way, so the learner can see all and start a node. */
 const CHALLENGE_PARTS: readonly PagePart[] = [...LAYERS, 'views', 'history', 'start', 'caption', 'problems', 'send'];
 
-/** A followed request needs these, whatever the step hides: its way, its caption with the way back, and Previous and Next. */
+/** The parts that following a request always needs: its path, its caption, and Previous and Next. */
 export const STORY_PARTS: readonly PagePart[] = ['tasks', 'network', 'caption', 'history'];
 
-/** A control brings along the part that it is drawn in, and Kill brings along Start. */
+/** The part that each control implies: the one that it is drawn in, or Start for Kill. */
 const COMES_WITH: Partial<Record<PagePart, PagePart>> = {
   faults: 'start',
   scale: 'tasks',
@@ -28,7 +28,7 @@ const COMES_WITH: Partial<Record<PagePart, PagePart>> = {
   'kill-leader': 'caption',
 };
 
-/** `networks` are the names of the cluster's networks. The closing screen, one past the last step, hides nothing. */
+/** Returns the parts that a step hides, and none for the closing screen. `networks` are the cluster's network names. */
 export function hiddenParts(lesson: Lesson, index: number, networks: readonly string[] = []): PagePart[] {
   const step = lesson.steps[index];
   if (!step || !hasKnownLanguage(lesson)) return [];
@@ -46,7 +46,7 @@ export function hiddenParts(lesson: Lesson, index: number, networks: readonly st
       solutionOf(step).some((move) => move.kind === 'fault' && !isRaftMove(move.fault)),
       'caption',
     ),
-    // The caption says who answered a request, and offers to follow it. After `run`, that could answer the step's question.
+    // The caption names who answered a request. After `run`, that could give away the answer to the step's question.
     ...when(isAboutRequests && !(step.run && step.predict), 'caption'),
     ...LAYERS.filter((layer) => earlier.includes(layer)),
     ...(views.size > 1 ? (['views'] as const) : []),

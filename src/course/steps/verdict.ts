@@ -1,4 +1,4 @@
-/** Says in which step a prediction is judged, and what could give its answer away before. */
+/** Decides in which step the learner's prediction is judged, and what could give its answer away before. */
 import { buttonsOf, type Lesson, type Prediction, type Step } from '../format/lesson.ts';
 
 /** Returns the index of the step that shows the answer to this step's question. */
@@ -11,7 +11,7 @@ export function carriedQuestion(lesson: Lesson, index: number): Prediction | und
   return judgingStep(lesson, index - 1) === index ? lesson.steps[index - 1]?.predict : undefined;
 }
 
-/** Returns true if the step can be left only when the story of its action is over. */
+/** Returns true if the step can be left only when the narration of its action is over. */
 export function isWatchedToEnd(lesson: Lesson, index: number): boolean {
   const step = lesson.steps[index];
   if (!step?.goals) return false;

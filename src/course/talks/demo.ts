@@ -1,4 +1,4 @@
-/** Turns a teacher's own lesson into a scene that plays as it was recorded. */
+/** Turns a teacher's own lesson into a scene (`scene.ts`) that plays to a class as it was recorded. */
 import { buttonsOf, type Lesson, type Step } from '../format/lesson.ts';
 import { LAYERS } from '../format/page-parts.ts';
 import type { Scene } from './scene.ts';
@@ -8,7 +8,7 @@ export function demoOf(lesson: Lesson): Scene {
   return { ...lesson, steps, awaitsCommands: true };
 }
 
-/** Gives each recorded action a press of its own, so that the class can read its output. A question needs its whole step. */
+/** Splits a step into one per action, so that the class can read each output. A question keeps its whole step. */
 function splitByAction(step: Step): Step[] {
   if (step.blocks || step.predict || step.solution || step.run) return [step];
   const acts = (text: readonly string[]): boolean => buttonsOf({ title: '', text }).some(({ kind }) => kind !== 'wait');

@@ -17,7 +17,7 @@ import { type Stop, type Talk, talkOfScene } from './talk.ts';
 export type SceneLookup = (id: string) => Scene | undefined;
 
 const MAX_LINES = 10_000;
-/** A longer address makes a QR code that cannot be scanned across a room. */
+/** The longest address whose QR code can be scanned across a classroom. */
 const MAX_ADDRESS = 300;
 
 const isWebAddress = (address: string): boolean =>
@@ -116,7 +116,7 @@ function onlyBlock(tokens: readonly Located[], name: string): Located<Tokens.Cod
   return first as Located<Tokens.Code> | undefined;
 }
 
-/** The blank lines in front make a mistake name its line in the whole talk. */
+/** Reads a scene within a talk. The blank lines in front make a mistake name its line in the whole talk. */
 function readInlineScene({ token, line }: Located<Tokens.Code>): Scene {
   if (!FRONT_MATTER.test(token.text))
     throw new LessonMistake(line + 1, t`A scene begins with its title and settings between two lines of “---”.`);

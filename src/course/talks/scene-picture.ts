@@ -5,12 +5,12 @@ import { hiddenParts } from '../steps/step-parts.ts';
 import { type Scene, sceneMoves } from './scene.ts';
 import type { Position } from './talk.ts';
 
-/** The band above the picture decides itself when it gives way to the caption. */
+/** The caption is never hidden here, because the bar above the cluster decides itself when to show it. */
 export const ALWAYS_SHOWN: readonly PagePart[] = ['cluster', 'caption'];
 
 /**
- * Layers appear as in a lesson. But a scene plays itself, so it needs no control that it does not `show`, and `hide` cannot take
- * away anything that a student needs to go on.
+ * Layers appear as in a lesson. But a scene plays itself, so it needs no control that it does not `show`, and `hide`
+ * cannot take away anything that a student needs to go on.
  */
 export function hiddenInScene(scene: Scene, index: number, networks?: readonly string[]): PagePart[] {
   const { show = [], hide = [] } = scene.steps[index]!;
@@ -23,8 +23,8 @@ export function hiddenInScene(scene: Scene, index: number, networks?: readonly s
 }
 
 /**
- * Before a step has played, its list of backends would give the answer away, and its ranking would be of an older decision.
- * Either stays only if the step before has drawn the same.
+ * Returns the drawings at a position. Before a step has played, its backends would give the answer away, and its
+ * ranking would be of an older decision, so either is drawn only if the previous step drew the same.
  */
 export function sceneDrawings({ steps }: Scene, { step, phase }: Omit<Position, 'stop'>): AskedDrawings {
   const { draw = {} } = steps[step]!;

@@ -12,7 +12,7 @@ export function stepsOfStop(stop: Stop): readonly Step[] {
   ];
 }
 
-/** A talk relies on no lesson, and a scene that is presented alone relies on no other. */
+/** Returns the terms linked up to a position. A talk relies on no lesson, and a single scene on no other. */
 export function termsInTalk({ stops }: Talk, { stop, step }: Pick<Position, 'stop' | 'step'>): string[] {
   const soFar = [...stops.slice(0, stop).flatMap(stepsOfStop), ...stepsOfStop(stops[stop]!).slice(0, step + 1)];
   return soFar.flatMap(termsOfStep);

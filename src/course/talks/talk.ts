@@ -1,4 +1,4 @@
-/** A talk is a list of stops that a clicker walks through. This file also says where each press leads. */
+/** A talk is a list of stops (slides, questions, scenes and lessons) that a teacher clicks through in class. */
 import type { Block } from '../format/blocks.ts';
 import type { Prediction, Step } from '../format/lesson.ts';
 import { type Scene, sceneMoves } from './scene.ts';
@@ -18,7 +18,7 @@ export interface Talk {
 export type Stop = {
   title: string;
   minutes?: number;
-  /** The class sees these, except at a scene, whose picture needs the room. */
+  /** The blocks that the class sees. A scene shows none, because its cluster needs the space. */
   blocks: readonly Block[];
   /** Only the speaker sees these. */
   notes: readonly Block[];
@@ -30,7 +30,7 @@ export type Stop = {
   | { kind: 'statement' | 'break' }
 );
 
-/** A place at which a talk waits for a press. */
+/** A position at which a talk waits for the next click. */
 export interface Position {
   stop: number;
   /** The step of a scene. Any other stop has only step 0. */

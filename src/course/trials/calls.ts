@@ -1,4 +1,6 @@
-/** Makes calls in a copy of the cluster, and lets its time pass until they are answered. */
+/**
+ * Makes network and Engine API calls for trials, which run on a copy of the cluster, and advances its time for them.
+ */
 import { t } from '@lingui/core/macro';
 import { type ApiRequest, type ApiResponse, ConnectionError } from '../../protocol/api.ts';
 import type { CallOrigin, CallResult, ConnectCall } from '../../protocol/network-call.ts';

@@ -1,4 +1,4 @@
-/** The trial that runs the failure test, in the edition that the goal names. */
+/** The `failureTest` check: runs the failure test on a copy of the cluster, with the criteria that the goal names. */
 import { plural, t } from '@lingui/core/macro';
 import { LABEL_PREFIX } from '../../docker/behaviour/labels.ts';
 import type { Behaviour } from '../../docker/behaviour/settings.ts';
@@ -12,7 +12,7 @@ import type { TrialCheck } from '../format/check.ts';
 import { TrialFailure } from './calls.ts';
 import { readObject } from './inspect-trial.ts';
 
-/** The test takes these on trust, so a learner could declare a problem away. */
+/** The simulator's labels that the test takes on trust, with which a learner could declare a problem away. */
 const CLAIMS: readonly (keyof Behaviour)[] = ['accept', 'data', 'exclusive', 'cluster'];
 
 export async function tryFailures(
@@ -33,7 +33,7 @@ export async function tryFailures(
   return { holds: false, saw: `${count} ${title}: ${failures[0]?.symptom ?? ''}` };
 }
 
-/** Throws `TrialFailure`. */
+/** Throws `TrialFailure` if a service or one of its containers has one of the `TRUSTED_LABELS`. */
 async function refuseClaims(sandbox: Sandbox): Promise<void> {
   const snapshot = sandbox.world.snapshot();
   for (const { service, live } of standingsOf(snapshot).values()) {

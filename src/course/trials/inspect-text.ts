@@ -1,4 +1,4 @@
-/** Describes what an `inspect` check found, in the words of Docker's documentation instead of the API's field names. */
+/** Describes what an `inspect` check found, in the terms of Docker's documentation instead of API field names. */
 import { t } from '@lingui/core/macro';
 import { listOf } from '../../diagnosis/words/wording.ts';
 import { formatBinarySize } from '../../lib/memory-bytes.ts';

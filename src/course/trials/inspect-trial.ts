@@ -1,4 +1,4 @@
-/** The trial that reads one field of an answer of the Engine API. */
+/** The `inspect` check: reads one field of an Engine API response on a copy of the cluster. */
 import { t } from '@lingui/core/macro';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
 import type { Verdict } from '../../protocol/verdict.ts';

@@ -1,4 +1,4 @@
-/** The trial that sends a rush of visitors, and then repeats it without each worker node in turn. */
+/** The `serves` check: sends heavy traffic to a copy of the cluster, and then again without each worker in turn. */
 import { plural, t } from '@lingui/core/macro';
 import { SETTINGS } from '../../docker/behaviour/settings.ts';
 import { ambientOrder, CLIENT_TIMEOUT_MS, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
@@ -18,8 +18,8 @@ type LoadCheck = Extract<TrialCheck, { serves: number }>;
 const SETTLING_SECONDS = 180;
 const RUSH_SECONDS = 16;
 /**
- * By then, the load balancers have dropped a dead node's tasks. Requests to the node itself fail for twice the visitors'
- * timeout, whatever the learner does, so failures count only in the last period.
+ * By then, the load balancers have dropped a dead node's tasks. Requests to the node itself fail for twice the
+ * visitors' timeout, whatever the learner does, so failures count only in the last period.
  */
 const GRACE_SECONDS = 14;
 const LOSS_SECONDS = 12;
@@ -72,7 +72,7 @@ async function watch(sandbox: Sandbox, seconds: number): Promise<Snapshot[]> {
   return snapshots;
 }
 
-/** Lets updates and old queues end, so that the verdict does not depend on the moment. */
+/** Waits until updates and old queues have ended, so that the verdict does not depend on when the trial began. */
 async function settle(sandbox: Sandbox): Promise<void> {
   sendVisitors(sandbox, DEFAULT_CLIENT_RATE);
   for (let passed = 0; passed < SETTLING_SECONDS; passed += RATE_SECONDS) {
@@ -141,7 +141,7 @@ function withQueue(complaint: string, { taskLoads = [], services }: Snapshot): s
   return `${complaint} ${t`The longest queue is at ${name} on ${machine}.`}`;
 }
 
-/** Another published port would thin the visitors out, and a copy of a service without its cost would work for free. */
+/** Reports a service that handles too few requests, as when another port or a cheaper copy of it takes the load. */
 function missingWork({ work = [] }: LoadCheck, [, ...periods]: readonly Snapshot[]): string | null {
   for (const { service: name, perSecond } of work) {
     const mean =

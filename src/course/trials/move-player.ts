@@ -1,4 +1,6 @@
-/** Plays a lesson's actions in a simulation of its own, and watches a step's goals meanwhile. */
+/**
+ * Plays a lesson's moves without a page, and evaluates a step's goals meanwhile. Trials, grading and tests extend it.
+ */
 
 import { ambientOrder, CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -47,7 +49,7 @@ export class MovePlayer<Simulation extends World = World> {
     else if (move.kind === 'clients') this.setClientRate(move.perSecond, move.visitors);
     else {
       const result = move.kind === 'fault' ? this.#cause(move) : await this.#type(move);
-      // As in the page, no time passes between the moves of a hold.
+      // As in the page, no time passes between moves while Raft messages are held.
       if (this.world.snapshot().raftHold) {
         this.observe();
         await this.betweenSlices();
@@ -74,7 +76,7 @@ export class MovePlayer<Simulation extends World = World> {
     return { ...move, command: await this.#withTokens(move.command) };
   }
 
-  /** Is called whenever time stands still and no command runs. */
+  /** A hook that is called whenever time stands still and no command runs. */
   protected betweenSlices(): Promise<void> {
     return Promise.resolve();
   }

@@ -1,4 +1,4 @@
-/** The trials that open connections: between services, and from a client. */
+/** The `connects`, `isolated` and `request` checks, which open connections on a copy of the cluster. */
 import { t } from '@lingui/core/macro';
 import { textCall } from '../../lib/clients/client.ts';
 import type { CallFailure, CallOrigin, CallRequest, CallResult } from '../../protocol/network-call.ts';
@@ -12,10 +12,10 @@ import { connect, requireTasks } from './calls.ts';
 
 type With<Field extends string> = Extract<TrialCheck, Record<Field, unknown>>;
 
-/** Of a larger service, only this many tasks try. */
+/** The most tasks of a service that are tested. */
 const MOST_TASKS = 10;
 
-/** Opens a connection and says nothing, as `nc -z` does. */
+/** A request without data, as `nc -z` sends it. */
 const NOTHING: CallRequest = textCall('');
 
 const inside = ({ machine, container }: LiveTask): CallOrigin => ({ machine, container: container.id });
@@ -36,7 +36,7 @@ function failureText(reason: CallFailure): string {
   }
 }
 
-/** Returns null if the connection was accepted. */
+/** Connects from a task to a port. Returns the failure, or null if the connection was accepted. */
 async function knock(sandbox: Sandbox, task: LiveTask, host: string, port: number): Promise<CallFailure | null> {
   const result = await connect(sandbox, inside(task), { target: { host, port, protocol: 'tcp' }, request: NOTHING });
   return result.ok || result.connected ? null : result.reason;

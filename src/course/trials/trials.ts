@@ -1,4 +1,7 @@
-/** Tries the checks of a lesson that need more than a look. Each gets its own copy, so the learner's cluster stays as it is. */
+/**
+ * Runs trials: the checks of a lesson that need an experiment, such as a request or a crash. Each gets its own copy of
+ * the cluster, so the learner's stays as it is. A verdict's `saw` is the feedback for the learner.
+ */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { CallError } from '../../protocol/call-error.ts';
@@ -19,17 +22,17 @@ import { tryConnection, tryIsolation, tryRequest } from './network-trials.ts';
 
 /** A task that has been ended gets this long to be replaced. */
 const REPLACEMENT_SECONDS = 90;
-/** The learner is told of this many actions. More are a script, which means nothing to them. */
+/** The feedback names at most this many actions. More are a script, which means nothing to the learner. */
 const MOST_ACTIONS = 2;
 const MARKER = '.swarmscope-marker';
 
-/** Throws `CallError`. */
+/** Validates a check that was sent to the worker. Throws `CallError`. */
 export function readTrial(check: unknown): TrialCheck {
   if (v.is(checkSchema, check) && isTrial(check)) return check;
   throw new CallError(t`This is not a check that runs on a copy of the cluster.`);
 }
 
-/** The copy is taken before this returns. */
+/** Runs one trial. The cluster is copied synchronously, so the caller may change it afterwards. */
 export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Verdict> {
   const sandbox = copySandbox(original);
   try {
@@ -51,14 +54,14 @@ export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Ve
 export class TrialPlayer extends MovePlayer {
   readonly #yieldIfDue = createYield(this.sandbox.platform);
 
-  /** Like the page, this goes on after an action that is not possible. */
+  /** Plays a move. Like the page, it ignores one that is not possible. */
   async attempt(move: Move): Promise<void> {
     await this.play(move).catch((error: unknown) => {
       if (!(error instanceof ImpossibleMove)) throw error;
     });
   }
 
-  /** Returns the words for what was done. Throws `TrialFailure` if a command fails. */
+  /** Plays the actions, and returns a description of them. Throws `TrialFailure` if a command fails. */
   async playAll(actions: readonly string[]): Promise<string> {
     const start = this.world.snapshot();
     for (const [, service] of actions.join().matchAll(/\{\{host:([\w.-]+)\}\}/g)) requireTasks(service!, start);
@@ -83,7 +86,7 @@ export class TrialPlayer extends MovePlayer {
   }
 }
 
-/** Docker ends some errors with a line that only points to its help. */
+/** Returns false for a blank line, and for the pointer to `--help` with which Docker ends some errors. */
 export const isMessage = (line: string): boolean => line.trim() !== '' && !/^(Run|See) '.* --help'/.test(line);
 
 /** A longer command line is not quoted, because neither all of it nor a part would help the learner. */

@@ -1,17 +1,19 @@
-/** Makes one attempt at a lesson from its file: `vary` gives it names and numbers, and `ask` gives it some of the questions. */
+/**
+ * Varies a lesson between attempts. The setting `vary` fills in placeholders, and `ask` picks some of the questions.
+ */
 import { t } from '@lingui/core/macro';
 import type { Step } from '../lesson.ts';
 import { LessonMistake } from './mistake.ts';
 import { lineCount } from './read-blocks.ts';
 
-/** The values of each name. All lists have the same length. */
+/** The values of each placeholder, one per attempt. All lists have the same length. */
 export type Vary = Readonly<Record<string, readonly string[]>>;
 
 const PLACEHOLDER = /<<([\w-]+)>>/g;
 
 export const valueSetCount = (vary: Vary = {}): number => Object.values(vary)[0]?.length ?? 1;
 
-/** Replaces each `<<name>>` in a text that begins on `firstLine`. No value has a line break, so lines keep their numbers. */
+/** Replaces each `<<name>>` in a text that begins on `firstLine`. Values have no line breaks, so no line moves. */
 export function withValues(text: string, firstLine: number, vary: Vary, attempt: number): string {
   return text.replace(PLACEHOLDER, (mark, name: string, offset: number) => {
     if (Object.hasOwn(vary, name)) return vary[name]![attempt % valueSetCount(vary)]!;
@@ -21,7 +23,7 @@ export function withValues(text: string, firstLine: number, vary: Vary, attempt:
   });
 }
 
-/** A placeholder in the front matter would silently stay as it is. */
+/** Throws for a placeholder in the front matter, where it would silently stay as it is. */
 export function checkNoPlaceholder(frontMatter: string): void {
   const offset = frontMatter.search(PLACEHOLDER);
   if (offset >= 0)
@@ -31,10 +33,10 @@ export function checkNoPlaceholder(frontMatter: string): void {
     );
 }
 
-/** A step with goals changes the cluster for the steps after it, so `ask` never leaves it out. */
+/** Returns true if `ask` may leave the step out. A step with goals changes the cluster for later ones, so it stays. */
 export const isPlainQuestion = (step: Step): boolean => step.predict !== undefined && step.goals === undefined;
 
-/** Keeps `ask` of the plain questions, in the order of the file. Each attempt continues where the one before it ended. */
+/** Keeps `ask` of the plain questions, in file order. Each attempt continues where the previous one ended. */
 export function stepsAsked(steps: readonly Step[], ask: number, attempt: number): Step[] {
   const questions = steps.filter(isPlainQuestion);
   const first = (attempt * ask) % questions.length;

@@ -44,7 +44,7 @@ function nestingMistake(line: number): LessonMistake {
   return new LessonMistake(line, t`A list or a quote can contain only text. Put this after it, without indentation.`);
 }
 
-/** Markdown drops the cells beyond the last column. */
+/** Throws for a row with more cells than the table has columns, which Markdown would drop. */
 function checkCells({ raw, header }: Tokens.Table, line: number): void {
   const cellCount = (row: string): number =>
     row

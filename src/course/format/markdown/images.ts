@@ -1,4 +1,4 @@
-/** Reads a lesson's images. Each stands on a line of its own, and has a description and an `https:`, `data:image/` or relative address. */
+/** Reads a lesson's images. Each needs its own line, alt text and an `https:`, `data:image/` or relative address. */
 import { t } from '@lingui/core/macro';
 import { Lexer, type MarkedToken, type Tokens } from 'marked';
 import { type Block, plainText } from '../blocks.ts';
@@ -12,7 +12,7 @@ export type ImageData = ReadonlyMap<number, string>;
 
 const DATA_START = /^ {0,3}!\[.{0,1000}?\]\(data:image\/[\w.+-]{1,20};base64,/;
 
-/** Takes the data of large images out of a text that begins on `firstLine`, because the Markdown lexer gets only short lines. */
+/** Removes the data of large images from a text that begins on `firstLine`, because the lexer needs short lines. */
 export function withoutImageData(source: string, firstLine: number): { text: string; imageData: ImageData } {
   const imageData = new Map<number, string>();
   const lines = source.split('\n').map((line, index) => {
@@ -56,7 +56,7 @@ const paragraphOf = (text: string): Tokens.Paragraph => ({ type: 'paragraph', ra
 
 export const isRelative = (address: string): boolean => address !== '' && !/^[a-z][a-z\d+.-]*:/i.test(address);
 
-/** Throws `LessonMistake`. */
+/** Returns the block of an image. Throws `LessonMistake`. */
 export function readImage({ token, line }: Located<Tokens.Image>): Block {
   const alt = plainText(readInline(token.text)).trim();
   if (alt === '')

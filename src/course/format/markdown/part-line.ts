@@ -1,4 +1,4 @@
-/** Finds the line on which a goal, an action or a wrong solution is written. */
+/** Finds the line on which a goal, an action or a wrong solution is written, for the messages of the playtest. */
 import type { Tokens } from 'marked';
 import { fenceName, type Located, locateMoves } from './read-blocks.ts';
 import { linesBeforeItem } from './read-yaml.ts';
@@ -7,11 +7,11 @@ export type ActionBlock = 'setup' | 'run' | 'do' | 'solution' | 'alternative';
 
 export interface StepPart {
   block: ActionBlock | 'goals' | 'wrong';
-  /** Counts the actions, the goals or the `wrong` blocks. Without it, the whole block is meant. */
+  /** The index of the action, goal or `wrong` block. Without it, the whole block is meant. */
   index?: number;
 }
 
-/** `section` is one of `readSections`. A part that it lacks gets the line of its heading. */
+/** Returns the line of a part in a section from `readSections`, or that of the heading if the part is missing. */
 export function lineOfPart(section: readonly Located[], { block, index }: StepPart): number {
   const blocks = section.filter((one): one is Located<Tokens.Code> => fenceName(one.token) === block);
   const [first] = blocks;

@@ -18,7 +18,7 @@ export interface Located<Token = MarkedToken> {
   line: number;
 }
 
-/** The hosts of the lesson, or null if they are not known before it runs. */
+/** The host names that actions may use, or null if they are not known before the lesson runs. */
 export type Hosts = ReadonlySet<string> | null;
 
 export const lineCount = (text: string): number => text.split('\n').length - 1;
@@ -36,7 +36,7 @@ export function locateTokens(source: string, firstLine: number, imageData: Image
   return separateImages(tokens, imageData);
 }
 
-/** A block that is not closed swallows the text up to the end of the next one. */
+/** Throws for a code block that is not closed, which would swallow the text up to the end of the next one. */
 function checkFence({ raw, text }: Tokens.Code, line: number): void {
   const fence = /^ {0,3}(`{3,}|~{3,})/.exec(raw)?.[1];
   if (fence === undefined) return;
@@ -75,7 +75,7 @@ export function locateMoves({ token, line }: Located<Tokens.Code>, hosts: Hosts)
   });
 }
 
-/** Throws `LessonMistake`. */
+/** Converts one token to a block. Throws `LessonMistake`. */
 export function readBlock({ token, line }: Located, hosts: Hosts): Block {
   if (token.type === 'image') return readImage({ token, line });
   const block = token.type === 'code' ? readFenced({ token, line }, hosts) : readProse({ token, line });
@@ -111,7 +111,7 @@ function readProse({ token, line }: Located): Block {
   }
 }
 
-/** The blocks that have a meaning. Any other name is the language of code that is only shown. */
+/** The fence names that the lesson format defines. Any other name is the language of code that is only shown. */
 const RESERVED = [
   'setup',
   'step',
@@ -128,7 +128,7 @@ const RESERVED = [
 /** Real languages that are one letter away from a reserved name. */
 const LOOKALIKES = ['dot', 'dos', 'ron', 'rune', 'stp'];
 
-/** A misspelt block must not be shown as code: its step would lose its goals, or give away its solution. */
+/** Throws for a misspelt reserved name. Shown as code, the block would lose its goals or give away the solution. */
 function checkLanguage(language: string, line: number): void {
   const word = language.toLowerCase();
   if (LOOKALIKES.includes(word)) return;
@@ -165,7 +165,7 @@ function readFenced({ token, line }: Located<Tokens.Code>, hosts: Hosts): Block 
   return { kind: 'code', text: token.text, language, highlighted, ...(file && { file }) };
 }
 
-/** Reads `2,5-7`. */
+/** Expands ranges such as `2,5-7` to line numbers. */
 function readLineNumbers(ranges: string | undefined, last: number, line: number): number[] {
   return (ranges?.split(',') ?? []).flatMap((range) => {
     const [, first, end = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];

@@ -21,7 +21,7 @@ export const MAX_BODY = 200_000;
 
 export const FRONT_MATTER = /^(\s*---[ \t]*\n)([\s\S]*?\n)---[ \t]*(?:\n|$)/;
 
-/** Gives the lesson this `id`. Attempts count from 0. Throws `BadLesson`, with the line of the mistake if it has one. */
+/** Parses one attempt, counted from 0, and gives the lesson this `id`. Throws `BadLesson`, with a line if possible. */
 export function readMarkdownLesson(file: string, id: string, attempt = 0): Lesson {
   return readAttempt(file, id, attempt).lesson;
 }
@@ -32,12 +32,12 @@ export function readAttempts(file: string, id: string): Lesson[] {
   return Array.from({ length: attempts }, (_, attempt) => (attempt ? readMarkdownLesson(file, id, attempt) : lesson));
 }
 
-/** Returns the tokens before the first step, and then those of each step of the file, from its heading on. Throws `BadLesson`. */
+/** Returns the tokens before the first step, and then those of each step from its heading on. Throws `BadLesson`. */
 export function readSections(file: string, attempt: number): Located[][] {
   return readAttempt(file, '', attempt).sections;
 }
 
-/** `attempts` is how many it takes to meet every question and every set of values. */
+/** Parses one attempt. `attempts` is how many it takes to cover every question and every set of values. */
 function readAttempt(
   file: string,
   id: string,

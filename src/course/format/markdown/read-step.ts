@@ -37,7 +37,7 @@ const readers: Readonly<Record<string, Reader>> = {
   alternative: (block, hosts) => ({ alternative: readMoves(block, hosts) }),
 };
 
-/** Throws `LessonMistake`. */
+/** Builds a step from its heading and the tokens below it. Throws `LessonMistake`. */
 export function readStep(heading: Located<Tokens.Heading>, tokens: readonly Located[], hosts: Hosts): Step {
   const blocks: Block[] = [];
   const step: Step = { title: heading.token.text, text: [], blocks };

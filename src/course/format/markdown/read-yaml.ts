@@ -8,7 +8,7 @@ import { LessonMistake } from './mistake.ts';
 const MAX_YAML = 30_000;
 const SAVED_CLUSTER = /^moment: *["']?[\w.-]+/m;
 
-/** `firstLine` is the line of the file on which `source` begins. Throws `LessonMistake`. */
+/** Parses and validates YAML that begins on `firstLine` of the file. Throws `LessonMistake`. */
 export function readYaml<Schema extends v.GenericSchema>(
   schema: Schema,
   source: string,

@@ -1,4 +1,4 @@
-/** The YAML parts of a Markdown lesson. A file is untrusted, so sizes are bounded. Unknown fields are mistakes. */
+/** The schemas of a Markdown lesson's YAML. A file is untrusted, so sizes are bounded and unknown fields are errors. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { maxMachines, scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -65,7 +65,7 @@ function question(predict: Prediction): object {
   };
 }
 
-/** The form's text is literal, so everything that Markdown would interpret is escaped. */
+/** Writes a paragraph. The form's text is literal, so everything that Markdown would interpret is escaped. */
 export function paragraph(text: Text): string {
   const inlines = text.map(({ kind, text }) =>
     kind === 'code' ? `\`${text}\`` : text.replace(/[\\`*_[\]<~]/g, '\\$&'),
@@ -75,7 +75,7 @@ export function paragraph(text: Text): string {
     .replace(/^(\d+)([.)])/, '$1\\$2');
 }
 
-/** Checks are written on one line, as in the course. */
+/** Serialises a value as YAML, with each check on one line. */
 function yaml(value: object): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
   visit(document, {

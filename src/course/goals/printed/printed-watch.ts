@@ -1,6 +1,6 @@
 /**
- * Watches the terminals for the text of a `printed` check. The text must be an answer of the cluster, so the output of a
- * command line counts only if the line asks something, and neither writes text of its own nor rewrites the answer.
+ * Watches the terminals for the text of a `printed` check. The text must be an answer of the cluster, so the output of
+ * a command line counts only if the line asks something, and neither writes text of its own nor rewrites the answer.
  *
  * `printed` ignores what stands at the prompt, and the output of a command line that:
  * - contains the text, except after `| grep`;
@@ -27,7 +27,7 @@ const ESCAPES = /\u001b\[[0-9;?]*[A-Za-z]/g;
 /** The characters of output that are kept, because a text can arrive in several pieces. */
 const OUTPUT_TAIL = 400;
 
-/** These programs get their output from a daemon, a container or the network. */
+/** The programs that get their output from a daemon, a container or the network. */
 const ASKING = 'docker docker-compose ssh curl wget nc ping dig nslookup openssl ip ss journalctl'.split(' ');
 /** Matches `echo` or `printf` with arguments, unless it only feeds Docker, as in `echo secret | docker login`. */
 const OWN_TEXT = /\b(echo|printf) +(?![ ;&|]|[^;&|\n]*\| *(sudo +)?docker )./;
@@ -46,7 +46,9 @@ export class PrintedWatch {
   #wasPrinted = false;
   #note = '';
 
-  /** `stepCommands` are the step's own commands. They count, and so do the programs that they use. */
+  /**
+   * `stepCommands` are the step's own commands. Their output counts, and so does that of the programs that they use.
+   */
   constructor(check: PrintedCheck, stepCommands: readonly string[]) {
     this.#check = check;
     this.#stepCommands = stepCommands;
@@ -57,7 +59,7 @@ export class PrintedWatch {
     return { holds: this.#wasPrinted, saw: this.#wasPrinted ? '' : this.#note };
   }
 
-  /** The text was printed before this watch began. */
+  /** Records that the text was printed before this watch began. */
   notePrinted(): void {
     this.#wasPrinted = true;
   }
@@ -85,11 +87,9 @@ export class PrintedWatch {
     const isOwn = this.#stepCommands.includes(command.trim());
     const line = command.replace(/(^|\s)#.*/g, '');
     const commands = isOwn ? [] : simpleCommands(command);
-    const written = spells(command, this.#check.printed)
-      ? typedText()
-      : !isOwn && OWN_TEXT.test(line)
-        ? t`The output of a line with echo or printf does not count.`
-        : null;
+    const echoReason =
+      !isOwn && OWN_TEXT.test(line) ? t`The output of a line with echo or printf does not count.` : null;
+    const written = spells(command, this.#check.printed) ? typedText() : echoReason;
     const forgery = this.#followText(commands, written !== null);
     const reason = written ?? forgery;
     if (reason) for (const [, name, other] of line.matchAll(DEFINITION)) this.#forged.add(name ?? other!);
@@ -130,7 +130,7 @@ export class PrintedWatch {
     return isTyped ? typedText() : null;
   }
 
-  /** Without commands, a step does not say which programs it expects. */
+  /** Returns true if the program queries the cluster, the step's commands use it, or the step has no commands. */
   #isExpected(program: string): boolean {
     const parts = this.#stepParts;
     return parts.length === 0 || ASKING.includes(program) || parts.some(({ words }) => words[0] === program);

@@ -1,11 +1,11 @@
-/** Tells the filters and templates that pick from a command's output from those that can put other text in its place. */
+/** Detects filters and Go templates that could forge output instead of only selecting from it, for `PrintedWatch`. */
 import { baseName } from './simple-commands.ts';
 
-/** These only pick, order or lay out what they read. */
+/** The filters that may follow a pipe. They only select, sort or format, unless `REWRITES` says otherwise. */
 export const PICKING =
   'grep egrep fgrep head tail cut sort uniq wc column cat tac tee less more nl fold fmt read sed awk tr jq'.split(' ');
 
-/** For each filter that can do both: whether it writes text of its own with these arguments. */
+/** For each filter that can also write text of its own, tests whether it does so with these arguments. */
 const REWRITES = new Map<string, (args: readonly string[]) => boolean>([
   ['sed', sedRewrites],
   ['tr', (args) => /\S/.test(operands(args)[1]?.replace(/\\[nrt]/g, '') ?? '')],
@@ -41,7 +41,7 @@ function sedRewrites(args: readonly string[]): boolean {
   return scripts.some((script) => /[^\d\s;,$!{}+~dnpq]/.test(script.replace(SED_PICK, '')));
 }
 
-/** In awk and jq, these constants only choose: what is compared, searched for or indexed, and the numbers of fields. */
+/** Matches the constants in awk and jq that only select: comparisons, searches, indexes and field numbers. */
 const CHOOSING =
   /([=!]=|[<>]=?|~)\s*("[^"]*"|[\d.]+)|\b(test|contains|startswith|endswith|has|split)\("[^"]*"\)|\/(\\.|[^\\/"])+\/|\[("[^"]*"|[\d:-]+)\]|\$\d+|NF\s*-\s*\d+/g;
 /** Matches the interpolations, escapes and placeholders of a string. */

@@ -19,7 +19,7 @@ const QUOTED = /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/g;
 const KEYWORD = /^([{}!]|do|done|if|then|elif|else|fi|while|until|\w+=.*)$/s;
 const WRAPPER = /^(sudo|env|command|time|timeout|xargs)$/;
 const WRAPPER_OPTION = /^(-.*|\d+s?|\{\}|%)$/;
-/** These run an argument as a command line. */
+/** Matches the programs that run an argument as a command line. */
 const RUNS_ARGUMENT = /^(sh|bash|ssh|watch|eval|alias)$/;
 
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);

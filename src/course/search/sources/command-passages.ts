@@ -1,4 +1,4 @@
-/** Makes a passage of each docker command and flag, and of docker-machine's commands, from the definitions that `--help` prints. */
+/** Makes a search passage of each command and flag of docker, and each command of docker-machine, from their help. */
 import { dockerCommands } from '../../../cli/docker/all-commands.ts';
 import type { Command, CommandGroup } from '../../../cli/docker/command.ts';
 import { swarmCommands } from '../../../cli/docker/swarm-commands.ts';
@@ -8,7 +8,7 @@ import { MACHINE_HELP, subcommands } from '../../../cli/machine/docker-machine.t
 import type { Passage } from '../passage.ts';
 import { PURPOSES } from './purposes.ts';
 
-/** Of commands that are not about Swarm. */
+/** The weight of commands that are not about Swarm. */
 const OTHER_WEIGHT = 0.55;
 const FLAG_WEIGHT = 0.9;
 
@@ -59,7 +59,7 @@ export function commandPassages(lessons: readonly Passage[]): Passage[] {
   return [...passages.values(), ...machinePassages()];
 }
 
-/** Kill and Start print these commands, so a student meets them before any lesson explains them. */
+/** Returns the passages of docker-machine. Kill and Start print its commands before any lesson explains them. */
 function machinePassages(): Passage[] {
   const passageOf = (path: string, { description, usage }: Pick<Command, 'description' | 'usage'>): Passage => ({
     kind: 'command',

@@ -1,4 +1,4 @@
-/** Cuts the lessons and the glossary into passages. They hold nothing that a lesson's page would not show. */
+/** Cuts the lessons and the glossary into search passages. They hold nothing that a lesson's page would not show. */
 
 import { t } from '@lingui/core/macro';
 import { type Block, type Text, textsOf } from '../../format/blocks.ts';
@@ -15,7 +15,7 @@ import { TERM_PURPOSES } from './purposes.ts';
 /** Paragraphs are joined up to this many characters. */
 const PASSAGE_LENGTH = 420;
 const MAX_CODE_LINES = 4;
-/** Of a text that tells of one cluster, instead of stating the rule. */
+/** The weight of a text that describes one particular cluster, instead of stating the rule. */
 const STORY_WEIGHT = 0.9;
 
 export const SUMMARY: Passage = {
@@ -57,7 +57,7 @@ export function lessonPassages(lesson: Lesson): Passage[] {
   ];
 }
 
-/** A term leads to the first step that links it, if possible in a lesson of its name, or else to the step most like its definition. */
+/** Each term links to the first step that uses it, best in a lesson of its name, or else to the most similar step. */
 export function termPassages(lessons: readonly Lesson[], taught: readonly Passage[]): Passage[] {
   const search = new Search(taught.filter(({ kind }) => kind === 'step'));
   const links = lessons.flatMap((lesson) =>
@@ -86,12 +86,14 @@ function termsIn({ blocks }: ReadableStep): { term: string; text: string }[] {
   return blocks.flatMap(textsOf).flatMap((text) => text.filter((inline) => inline.kind === 'term'));
 }
 
-/** A recap's points refer to each other, so they stay together. The paragraphs after them only lead elsewhere. */
+/**
+ * Returns a recap's lists and tables, each whole, as its points refer to each other. Paragraphs only lead elsewhere.
+ */
 function pointsOf({ blocks }: ReadableStep): string[] {
   return blocks.flatMap((block) => (block.kind === 'list' || block.kind === 'table' ? linesOf(block).join('\n') : []));
 }
 
-/** Commands, lists and tables stay with the paragraph that introduces them. */
+/** Splits a step into passages. Commands, lists and tables stay with the paragraph that introduces them. */
 function partsOf({ blocks, predict }: ReadableStep): string[] {
   const parts: string[] = [];
   for (const block of blocks) {

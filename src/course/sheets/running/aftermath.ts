@@ -1,4 +1,4 @@
-/** A command that deploys something succeeds even if that cannot start. Only the cluster shows it, a little later. */
+/** Detects that a service or container from a lab sheet's command fails to start, although the command succeeded. */
 import { t } from '@lingui/core/macro';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
@@ -10,11 +10,11 @@ type Cluster = Pick<Snapshot, 'now' | 'services' | 'tasks' | 'machines'>;
 const DEPLOYS = /\b(service (create|update|scale|rollback)|stack (deploy|up))\b/;
 const DETACHES = /\b(run|up)\b.* (-[a-z]*d[a-z]*|--detach)\b/s;
 const ROLLS_BACK = /service rollback|--rollback(?![\w-])/;
-/** Whatever fails later than this, in microseconds, had started. */
+/** A task or container that fails later than this, in microseconds, counts as having started. */
 const STARTING_TIME = 60e6;
-/** This includes the restart delay and the pull of the image. */
+/** A task that ends within this time has ended at once. It includes the restart delay and the pull of the image. */
 const SHORT_LIFE = 15e6;
-/** A task that keeps failing runs for a moment each time, so it counts only after Docker's default monitoring period. */
+/** A crashing task runs briefly each time, so a task counts only after Docker's default monitoring period. */
 const MONITOR = 5e6;
 /** The exit codes after `docker stop` and `docker kill`. */
 const SIGNALLED = [137, 143];
@@ -39,9 +39,9 @@ export const exists = (id: string, cluster: Cluster): boolean =>
   [...cluster.services, ...containersOf(cluster)].some((one) => one.id === id);
 
 export interface Trouble {
-  /** That of the service or container. */
+  /** The id of the service or container. */
   id: string;
-  /** Says it with another `error` than the task's, such as a line of its log. */
+  /** Describes the problem. `error` replaces the task's own error, for example with a line of its log. */
   reason(error?: string): string;
   /** The command that prints the log, if a program has exited. */
   logs?: string;
@@ -50,7 +50,7 @@ export interface Trouble {
   lack?: Lack | undefined;
 }
 
-/** `ids` are those that the commands in `text` have deployed. */
+/** Returns the first start problem among the objects with these `ids`, which the commands in `text` have deployed. */
 export function troubleAmong(ids: readonly string[], text: string, cluster: Cluster): Trouble | undefined {
   for (const deployed of cluster.services.filter((one) => ids.includes(one.id))) {
     const { id, name, mode, running, desired, updateStatus } = deployed;
@@ -104,7 +104,7 @@ function failedStart(tasks: readonly TaskView[], service: string): TaskView | un
   return latest.state !== 'failed' || latest.since - latest.createdAt < STARTING_TIME ? latest : undefined;
 }
 
-/** One such end of a task is no failure, but its replacement has ended as quickly. */
+/** Returns true if two tasks of one slot or node have ended at once. A single one is no failure. */
 function keepsEnding(tasks: readonly TaskView[], service: string): boolean {
   const places = tasks
     .filter(

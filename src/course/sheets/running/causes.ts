@@ -1,4 +1,4 @@
-/** Traces a failure back to an earlier part of the sheet that should have provided what it lacks. */
+/** Traces a failed command of a lab sheet back to the earlier part that should have created what it needs. */
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import { flatten, isInit, isJoin } from '../command-shapes.ts';
 import { commandsOf } from '../commands.ts';
@@ -6,18 +6,18 @@ import type { Part } from '../sheet.ts';
 import type { Outcome } from './outcomes.ts';
 
 const STARTS_CONTAINERS = /\bdocker[ -](service create|stack (deploy|up)|(container )?run|compose .*\bup)\b/;
-/** These describe the swarm, and not the command. */
+/** Matches the errors that describe the swarm, and not the command. */
 const LASTING_ERROR = /does not have a leader|needs to be unlocked/;
 const CREATES = /\b(create|deploy|run|build|tag|up)\b/;
 
-/** Follows the parts of a trial that have not worked, in order. */
+/** Receives the failed parts of "Try this sheet" in order, and finds the root cause of each. */
 export class Causes {
   /** The id of the part at the root of each one's problem. */
   readonly #roots = new Map<Part, string>();
-  /** The root of each lack or error message. */
+  /** The id of the root for each missing dependency or error message. */
   readonly #seen = new Map<string, string>();
 
-  /** `index` is that of the part's command with this outcome. Returns the id of the root, unless that is the part itself. */
+  /** Returns the id of the root cause, unless that is this part. `index` is that of the part's failed command. */
   trace(part: Part, index: number, { lack, error }: Outcome): string | undefined {
     const provider = causeOf(commandsOf(part.text)[index] ?? '', lack, [...this.#roots.keys()]);
     const symptom = lack?.name ? `${lack.kind} ${lack.name}` : LASTING_ERROR.exec(error ?? '')?.[0];
@@ -28,7 +28,7 @@ export class Causes {
   }
 }
 
-/** `earlier` are the parts above it that have not worked, in order. Without a lack, only the failed `command` tells. */
+/** Returns the last of the `earlier` failed parts that would have provided `lack`, or what `command` needs. */
 export function causeOf(command: string, lack: Lack | undefined, earlier: readonly Part[]): Part | undefined {
   const provides = providerOf(flatten(command), lack);
   return earlier.findLast(({ kind, text, path }) =>

@@ -1,4 +1,4 @@
-/** Tells whether a sheet prints the error that a command got. Its author had another Docker, with other ids and wordings. */
+/** Checks whether a lab sheet shows the error that a command got, allowing for other ids and Docker versions. */
 
 const WORDINGS = [
   /not a swarm manager/i,
@@ -20,7 +20,7 @@ const COMMON_WORDS = new Set('error response from daemon rpc code desc no such n
 /** The share of the message's words that the sheet must print. */
 const SHARED_WORDS = 0.8;
 
-/** Ids and numbers differ anyway. */
+/** Returns the words of a message without ids and numbers, which differ anyway. */
 const wordsOf = (text: string): string[] =>
   (text.toLowerCase().match(/[\w-]+/g) ?? []).filter((word) => !/^\d+$|^\w{25}$|^[\da-f]{12,}$/.test(word));
 

@@ -1,4 +1,4 @@
-/** Finds the files that a failed command lacks: in the sheet's folder, among its listings, or in a project that we ship. */
+/** Finds a file that a lab sheet's command needs: in the sheet's folder, its code blocks, or a bundled project. */
 import { knownProjectIn } from '../../../content/examples/known-projects.ts';
 import { REPOSITORIES, readClone } from '../../../protocol/repositories.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
@@ -29,7 +29,7 @@ const below = (files: Files, prefix: string, target: string): Files =>
 export const asRepository = (url: string, files: Files): Files =>
   below(files, '', `~/${REPOSITORIES}/${readClone(['clone', url])?.name}/`);
 
-/** Returns the folder's files if there is no doubt that they are meant, so that they are supplied without a question. */
+/** Returns the folder's files if they are certainly the missing ones, so that they are supplied without asking. */
 export function filesAtHand(lack: Lack, document: SheetDocument, part: Part, directory: string): Files | undefined {
   const { folder } = document;
   if (!folder) return undefined;
@@ -53,7 +53,7 @@ export function filesAtHand(lack: Lack, document: SheetDocument, part: Part, dir
     .find(Boolean)?.files;
 }
 
-/** The folder may have the missing path in any of its directories, and without its first ones. Its neighbours come along. */
+/** Finds the missing path, or its tail, in any directory of the folder. Each offer includes the files beside it. */
 function inFolder(
   missing: string,
   { name: folderName, files }: NonNullable<SheetDocument['folder']>,

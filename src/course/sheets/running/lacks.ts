@@ -1,11 +1,13 @@
-/** Reads from a failed command's output what it lacks. */
+/**
+ * Reads from a failed command's output which dependency (a `Lack`) is missing, such as a file, service or free port.
+ */
 import type { CommandTrace, Lack } from '../../../protocol/sheet-trial.ts';
 import { flatten, isInit, isJoin } from '../command-shapes.ts';
 import { COMPOSE_NAMES } from '../file-shapes.ts';
 
 const HOME = '/home/docker';
 
-/** The first group that takes part is the name. */
+/** The error message for each kind of dependency. The group that matches captures its name. */
 const MESSAGES: readonly (readonly [Lack['kind'], RegExp])[] = [
   ['repository', /unable to access '([^']+)'/],
   ['manager', /not a swarm manager/],
@@ -61,7 +63,7 @@ export function lackOf(line: string, { lines, directory, unset }: CommandTrace):
   return name.startsWith('/') ? missingDirectory(output) : { kind: 'file', name };
 }
 
-/** A mounted path whose name has a dot is taken for a file. */
+/** Returns the missing source directory of a bind mount. A path whose name has a dot is taken for a file. */
 export function missingDirectory(error: string): Lack | undefined {
   const name = /bind source path does not exist: ((?:\/[\w.-]+)*\/[\w-]+)\/?(?!\S)/.exec(error)?.[1];
   return name ? { kind: 'directory', name } : undefined;

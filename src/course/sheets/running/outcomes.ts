@@ -1,4 +1,4 @@
-/** Judges whether a command of a lab sheet has worked, for its button and for the trial alike. */
+/** Judges from its output whether a command of a lab sheet has worked, for its Run button and for "Try this sheet". */
 import { t } from '@lingui/core/macro';
 import type { CommandTrace, PartVerdict } from '../../../protocol/sheet-trial.ts';
 import { flatten, looksLikeCommand } from '../command-shapes.ts';
@@ -55,7 +55,7 @@ export interface Printed {
   later?: string | undefined;
 }
 
-/** `index` counts the part's commands. */
+/** Returns the output that the sheet shows for the command at `index` of this part. */
 export function printedFor({ parts }: Sheet, part: Part, index: number): Printed {
   const at = parts.findIndex(({ id }) => id === part.id);
   const next = at < 0 ? undefined : parts[at + 1];
@@ -85,7 +85,7 @@ const TABLE_HEAD = /^\s*([A-Z]{2,}|Name)( [A-Z]+)?\s{2,}[A-Z]/;
 
 export const errorAmong = (lines: readonly string[]): string | undefined => lines.find((line) => ERROR.test(line));
 
-/** A command that has exited with 0, or that was meant to be stopped, `hasSucceeded`. It may still not have worked. */
+/** Judges a command. `hasSucceeded` means that it exited with 0 or was meant to be stopped, which is not enough. */
 export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, printed: Printed): Outcome {
   const { lines, facts } = trace;
   const command = commandCode(line);
@@ -136,7 +136,7 @@ export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, 
   return { outcome: 'works', reason: notes[0] ?? '' };
 }
 
-/** The simulator marks its own remarks with this prefix, in every language. They are quoted, and not interpreted. */
+/** Returns true for a remark of the simulator, which has this prefix in every language. It is quoted, not parsed. */
 const isNote = (line: string): boolean => line.startsWith('swarmscope: ');
 
 function errorOf(lines: readonly string[]): string | undefined {

@@ -1,6 +1,6 @@
 /**
- * Tutorials leave out steps, and their hosts are only guessed. A preparation is the missing step, made from Docker's
- * error and the cluster as it is. It changes the cluster, so it is only ever offered.
+ * Tutorials leave out steps, and their hosts are only guessed. A preparation is the missing step, such as creating a
+ * network, derived from Docker's error (`Lack`) and the snapshot. It changes the cluster, so it is only offered.
  */
 import { t } from '@lingui/core/macro';
 import { maxMachines } from '../../../content/scenarios/scenarios.ts';
@@ -126,7 +126,7 @@ export function preparationFor({ kind, name }: Lack, situation: Situation): Prep
   }
 }
 
-/** Docker looks up a service's networks first, so it blames one of them even on a host that is no manager. */
+/** Returns true if a missing network hides that the host is no manager. Docker looks up a service's networks first. */
 export function hidesMissingManager(lack: Lack | undefined, situation: Situation): boolean {
   return (
     lack?.kind === 'network' && needsManager(flatten(situation.command)) && daemonOf(situation)?.role !== 'manager'

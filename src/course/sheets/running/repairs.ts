@@ -1,4 +1,6 @@
-/** The remedies that need no question, because there is only one candidate. The buttons and the trial apply them alike. */
+/**
+ * Finds the fix for a lab sheet's failed command that is applied without asking, because there is only one candidate.
+ */
 import type { CommandTrace, Lack } from '../../../protocol/sheet-trial.ts';
 import { keyOf } from '../chosen-values.ts';
 import type { Part, SheetDocument } from '../sheet.ts';
@@ -6,7 +8,7 @@ import { type Files, filesAtHand } from './file-offers.ts';
 import { downloadOf } from './lacks.ts';
 
 export type Repair =
-  /** The command is then run again. */
+  /** Sets a variable or supplies files. The command is then run again. */
   | { kind: 'value'; key: string; value: string }
   | { kind: 'files'; files: Files }
   /** The file takes the place of what the command should have downloaded. */

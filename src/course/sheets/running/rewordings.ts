@@ -1,4 +1,4 @@
-/** A command that cannot work here as it is written may work in another wording. The user sees it, and chooses it. */
+/** Offers a replacement for a lab sheet's command that cannot work in the simulator, such as opening a browser. */
 import { t } from '@lingui/core/macro';
 import { flatten } from '../command-shapes.ts';
 import { quoted } from '../container-shells.ts';
@@ -25,7 +25,7 @@ export function rewordingOf(command: string): Rewording | undefined {
   return undefined;
 }
 
-/** An option's value cannot be the command's last word, because that is the machine's name. */
+/** Removes the driver and its options. An option's value cannot be the last word, which is the machine's name. */
 function withoutDriver(command: string, driver: string): string {
   const space = String.raw`(?:[ \t]|\\\n)+`;
   const value = `=${VALUE.source}|${space}(?!-)${VALUE.source}(?=${space}[^\\s;&|#\\\\])`;
