@@ -1,6 +1,6 @@
 /**
- * A service's `x-swarmscope` block, which defines its image's behaviour. It reaches the daemon as labels.
- * Simplified: Docker ignores the block.
+ * Validates a Compose service's `x-swarmscope` block, which tells the simulator how its image behaves, and converts it
+ * to labels. Its `visits` are the requests that simulated users send. Simplified: Docker ignores the block.
  */
 
 import { LABEL_PREFIX, settingNamed, validateSetting } from '../../docker/behaviour/labels.ts';
@@ -39,13 +39,13 @@ export function blockLabels(extras: Mapping): Record<string, string> {
   return Object.fromEntries(settings.map(([key, value]) => [LABEL_PREFIX + key, textOf(value)]));
 }
 
-/** Visits are a label of the service, so that changing them restarts no task. */
+/** Returns the block's visits as a label of the service, so that changing them restarts no task. */
 export function visitLabels(extras: Mapping): Record<string, string> {
   const visits = visitsIn(extras.get(BLOCK));
   return visits ? { [`${LABEL_PREFIX}visits`]: JSON.stringify(visits) } : {};
 }
 
-/** The block must be valid. */
+/** Returns the visits of a validated block, or null if it has none. */
 function visitsIn(block: Value | undefined): Visit[] | null {
   return jsonOf((isMapping(block) && block.get('visits')) || null) as Visit[] | null;
 }
@@ -90,11 +90,11 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void, t
 /** The keys in these sections are names that the user has chosen. */
 const USER_KEYS = /^(x-.*|environment|labels|annotations|args|options|driver_opts|sysctls|extra_hosts|depends_on)$/;
 
-/** Case and punctuation are ignored, and so are up to two typos. */
+/** Returns true for a key like `x-swarmscope`, ignoring case, punctuation and up to two typos. */
 const resemblesBlock = (key: string): boolean =>
   key.startsWith('x-') && suggestSpellings(key.slice(2).toLowerCase().replace(/[\W_]/g, ''), ['swarmscope']).length > 0;
 
-/** Docker accepts any `x-` field, so nothing else reports a block that is misspelt or indented too far. */
+/** Warns of a block that is misspelt or indented too far. Docker accepts any `x-` field, so nothing else would. */
 function warnOfNearMisses(file: Mapping, hasBlocks: boolean, warn: (message: string) => void): void {
   const visit = (mapping: Mapping, path: string, isService: boolean): void => {
     for (const [key, value] of mapping) {
@@ -113,7 +113,7 @@ function warnOfNearMisses(file: Mapping, hasBlocks: boolean, warn: (message: str
       warn(`"${key}" is ignored: did you mean "${BLOCK}" inside a service, next to its image?`);
 }
 
-/** Returns each acceptance as a text, because a block that is used through an anchor is a copy. */
+/** Returns the entries of `accept` as texts to compare, because a block that is used through an anchor is a copy. */
 function acceptedIn(block: Value | undefined): string[] {
   const accept = isMapping(block) ? block.get('accept') : undefined;
   if (accept === undefined) return [];

@@ -1,6 +1,6 @@
 /**
- * Reports how one command fares, so that the page can explain it. It prints nothing and sends no request. Only the command knows
- * which errors are the user's concern: it expects many, such as the 404 before a pull.
+ * Reports a `docker` command's errors and waits, so that the page can explain them. It prints nothing and sends no
+ * request. Only the command knows which errors concern the user: it expects many, such as the 404 before a pull.
  */
 import type { ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type {
@@ -17,11 +17,11 @@ const FOR_LEADER = /^\/(services|nodes|tasks|secrets|configs)\b|^\/swarm(\/updat
 const SERVICE_LOGS = /^\/services\/([^/]+)\/logs$/;
 /** These commands work through several objects. */
 const OF_SEVERAL = / (rm|scale|promote|demote|deploy|start|stop|restart|kill)$/;
-/** The daemon has this answer if the container is in that state already. Other commands may well expect it. */
+/** The status for a container that is already started or stopped. Other commands may well expect it. */
 const NOT_MODIFIED = 304;
 const STARTS_OR_STOPS = /^docker (container )?(start|stop)$/;
 const MESSAGE_LENGTH = 500;
-/** A command's error is at the end of what it writes, and among the last answers that it gets. */
+/** How much output and how many daemon errors are kept. A command's own error is among the last of both. */
 const KEPT_OUTPUT = 4000;
 const KEPT_ERRORS = 20;
 
@@ -45,7 +45,7 @@ export class CommandReports {
     this.#command = command;
   }
 
-  /** The connection that the command has to use. */
+  /** The API client that the command has to use, so that its requests are observed. */
   get api(): ApiClient {
     if (!this.#reporter) return this.#api;
     return {
@@ -63,7 +63,7 @@ export class CommandReports {
     };
   }
 
-  /** Returns the function that ends the wait. The end of the command also ends it. */
+  /** Reports a wait, and returns the function that ends it. The end of the command also ends it. */
   waitFor(wait: CommandWait): () => void {
     const end = this.#reporter?.waitFor(this.#command, wait);
     if (end) this.#waits.add(end);
@@ -72,33 +72,33 @@ export class CommandReports {
     };
   }
 
-  /** Takes what the command itself writes to standard error. */
+  /** Records what the command itself writes to standard error. */
   wrote(text: string): void {
     this.#written = (this.#written + text).slice(-KEPT_OUTPUT);
   }
 
-  /** Takes the error that the command ends with. */
+  /** Records the error that the command ends with. */
   failed(line: string): void {
     this.#failure = line;
     this.wrote(line);
   }
 
-  /** The command has printed an error that does not change its exit status. */
+  /** Records that the command has printed an error that does not change its exit status. */
   forgave(): void {
     this.#hasForgiven = true;
   }
 
-  /** Takes the line that tells the outcome if the command ends without having changed anything. */
+  /** Records the line to report if the command ends without having changed anything. */
   ifUnchanged(line: string): void {
     this.#ifUnchanged ??= line;
   }
 
-  /** The coming failure is due to these variables in `.env`. */
+  /** Records that the coming failure is due to these variables, which only `.env` sets. */
   lacks(variables: readonly string[]): void {
     this.#variables = variables;
   }
 
-  /** The coming failure is due to this word of a file. */
+  /** Records the invalid word of a file that causes the coming failure. */
   blame(misfit: Misfit | null): void {
     this.#misfit = misfit;
   }
@@ -134,7 +134,7 @@ export class CommandReports {
     };
   }
 
-  /** The command itself handles a rejection. */
+  /** Records whether a response changed something or was an error. The command itself handles a rejection. */
   #observe({ method, path }: ApiRequest, answer: Promise<ApiResponse>, endWait: () => void = () => {}): void {
     answer.then(({ status, body }) => {
       endWait();

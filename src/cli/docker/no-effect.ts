@@ -1,4 +1,4 @@
-/** The lines with which a command may succeed although it has done nothing. Each is printed, and reported for the caption. */
+/** Prints the lines with which a command may succeed without effect, and reports them so that the page can say so. */
 import { formatDecimalSize } from '../../lib/memory-bytes.ts';
 import type { CommandContext } from './command.ts';
 

@@ -57,7 +57,7 @@ export async function resizeTerminal({ api, process }: CommandContext, path: str
   }
 }
 
-/** Sends what is typed or piped, to its end. */
+/** Forwards standard input until it ends or the user detaches. */
 async function pump(
   { process }: CommandContext,
   isRaw: boolean,

@@ -1,6 +1,6 @@
 /**
- * `docker stats`: what containers use, drawn again twice a second. Source: `cli: cli/command/container/stats.go, stats_helpers.go,
- * formatter_stats.go`.
+ * `docker stats` shows the resource usage of containers, redrawn twice a second. Source: `cli:
+ * cli/command/container/stats.go, stats_helpers.go, formatter_stats.go`.
  */
 
 import type { ContainerSummary, EventMessage } from '../../../docker/engine-api.ts';
@@ -157,7 +157,7 @@ class StatsCollector {
     this.#context = context;
   }
 
-  /** These rows stay, whatever happens to their containers. Resolves to the daemon's errors for unknown ones. */
+  /** Adds a permanent row for each named container. Resolves to the daemon's errors for unknown ones. */
   async followNamed(names: readonly string[]): Promise<string[]> {
     const failures: string[] = [];
     for (const name of names) {
@@ -245,7 +245,7 @@ class StatsCollector {
     for (const { done } of this.#rows.values()) await done;
   }
 
-  /** `lineEnd` is the escape sequence that erases the rest of a previously longer line. */
+  /** Prints the table. `lineEnd` is the escape sequence that erases the rest of a previously longer line. */
   print(lineEnd = ''): number {
     const text = renderListing(statsListing, [...this.#rows.keys()], {
       format: this.#context.flags.get(listFormatFlag),
@@ -253,7 +253,7 @@ class StatsCollector {
     if (!text.ok) return this.#context.fail(text.message);
     const isTerminal = this.#context.process.stdout.terminal !== null;
     this.#context.out(isTerminal ? text.value.replaceAll('\n', `${lineEnd}\n`) : text.value);
-    // A format is for a script. A terminal is drawn again from its top, so it needs the note each time.
+    // Output with `--format` is for scripts, and gets no note. A terminal is redrawn, so it needs the note each time.
     const needsNote = !this.#context.flags.get(listFormatFlag) && (isTerminal || !this.#hasPrinted);
     if (needsNote) this.#context.process.stderr.write(`${NOTE}${isTerminal ? lineEnd : ''}\n`);
     this.#hasPrinted = true;

@@ -1,4 +1,4 @@
-/** `docker builder prune`. Source: `cli: cli/command/builder/prune.go`. Nothing of builds is kept here. */
+/** `docker builder prune`. Source: `cli: cli/command/builder/prune.go`. Simplified: there is no build cache. */
 
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, filterFlag } from '../../flags/flag-types.ts';

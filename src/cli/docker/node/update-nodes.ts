@@ -1,6 +1,6 @@
 /**
- * Changes nodes one after another: read, change the spec, send it with the version that was read. The first error ends it.
- * Source: `docker/cli: cli/command/node/update.go` (`updateNodes`).
+ * Updates nodes one by one: reads each, changes its spec, and sends that with the version that was read. The first
+ * error ends the command. Source: `docker/cli: cli/command/node/update.go` (`updateNodes`).
  */
 import type { Node, NodeSpec } from '../../../docker/engine-api.ts';
 import type { CommandContext } from '../command.ts';
