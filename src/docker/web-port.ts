@@ -1,4 +1,4 @@
-/** Tells the ports that answer a plain HTTP request from the others. Saved work with such clients replays by this rule. */
+/** Guesses which ports speak plain HTTP, for the background clients. Replays of saved work depend on this rule. */
 import { NOT_HTTP } from './behaviour/settings.ts';
 
 /** FTP, SSH, mail, DNS, LDAP, Oracle, the second ports of databases and brokers, and Jenkins' agents. */
