@@ -1,9 +1,11 @@
-/** Gives each service the hue that its name asks for, or the next free one. The numbers are places in `ui/look/identity.ts`. */
+/**
+ * Gives each service a colour by a hash of its name, or the next free one. A hue is an index in `ui/look/identity.ts`.
+ */
 import { fnv } from './fnv.ts';
 
 /** The first hues are bright. The deep ones after them are used only when all of these are taken. */
 const BRIGHT_HUES = 7;
-/** With this salt, the usual names of one application (vote, redis, db, worker; web, api, db) ask for different hues. */
+/** With this salt, the usual names of one application (vote, redis, db, worker; web, api, db) get different hues. */
 const SALT = 1376;
 const NAMED_HUES = { blue: [1, 7], green: [3, 10] } as const;
 const COLOUR_IN_NAME = /(?:^|[_-])(blue|green)$/;
@@ -11,7 +13,7 @@ const COLOUR_IN_NAME = /(?:^|[_-])(blue|green)$/;
 export class HuePicker {
   readonly #hues = new Map<string, number>();
 
-  /** A service keeps its hue for as long as it exists. `stack` is left out of its name. */
+  /** Returns a service's hue, which it keeps for as long as it exists. The `stack` prefix of its name is ignored. */
   hueOf(id: string, name: string, stack?: string): number {
     let hue = this.#hues.get(id);
     if (hue !== undefined) return hue;

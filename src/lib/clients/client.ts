@@ -23,7 +23,7 @@ export interface ClientIo {
   readonly nowMs: number;
   /** In a container, the process's `USER[:GROUP]`. */
   readonly user?: string;
-  /** In a container, the value of `Start.briefConnections`. */
+  /** In a container: `Start.briefConnections`, which keeps the connection handling of old releases. */
   readonly briefConnections?: boolean | undefined;
   readonly facts: HostNetworkInfo;
   /** All of standard input; empty if nothing was given. */
@@ -32,7 +32,7 @@ export interface ClientIo {
   readonly isTerminal: boolean;
   readonly env: Readonly<Record<string, string>>;
   write(stream: 'stdout' | 'stderr', text: string): void;
-  /** Tells the user's terminal a fact, whatever becomes of the output. */
+  /** Reports to the terminal that the simulator has faked something, even if the output is redirected. */
   report?(fact: CommandFact): void;
   /** Asks for the next line of an open standard input, which goes to `typed`. Only a terminal shows the prompt. */
   readLine?(prompt: string): void;
@@ -100,7 +100,7 @@ export function tcpCall(host: string, port: number, request: CallRequest, timeou
   return { kind: 'connect', target: { host, port, protocol: 'tcp' }, request, timeoutMs };
 }
 
-/** glibc's words. */
+/** The message that glibc has for each failure. */
 export const FAILURE_TEXTS: Readonly<Record<CallFailure, string>> = {
   'name not found': 'Name or service not known',
   'connection refused': 'Connection refused',

@@ -283,7 +283,7 @@ function encoded(text: string): string {
 
 // ---- requests
 
-/** The real curl has these. */
+/** The other protocols that the real curl supports. */
 const OTHER_PROTOCOLS = /^(telnet|file|dict|mqtt|scp|sftp|tftp|(ftp|imap|ldap|pop3|smtp|ws)s?)$/;
 
 function next(io: ClientIo, state: CurlState): void {
@@ -321,7 +321,7 @@ function exit(io: ClientIo, { pool }: CurlState, code: number): void {
   io.exit(code);
 }
 
-/** `-G` is not stored in the settings. It shows as a missing content type. */
+/** Returns true for `-G`. The settings do not store that option, so it shows as a missing content type. */
 function isGet({ headers }: Settings): boolean {
   return headers['Content-Type'] === undefined;
 }
@@ -568,7 +568,7 @@ function transferFailed(io: ClientIo, state: CurlState, code: number, text: stri
   next(io, state);
 }
 
-/** `-w` */
+/** Prints the format of `-w`, with its variables filled in. */
 function writeOut(io: ClientIo, state: CurlState, result: Answer | null, code: number, problem = ''): void {
   const { writeOut: format } = state.settings;
   if (format === null) return;

@@ -6,7 +6,7 @@ import type { ClientIo } from './client.ts';
 import type { Url } from './http.ts';
 
 export interface ConnectionPool {
-  /** The start of its connections' tokens. */
+  /** The prefix of its connections' tokens. */
   name: string;
   opened: number;
   /** The open connections. */
@@ -22,7 +22,7 @@ export const originOf = ({ scheme, host, port }: Url): string => `${scheme}://${
 export const asksToClose = (headers: Readonly<Record<string, string>>): boolean =>
   /\bclose\b/i.test(headerOf(headers, 'connection') ?? '');
 
-/** Only a container's HTTP server keeps the connection after its answer. */
+/** Returns true if the connection stays open after the response, which only a container's HTTP server allows. */
 export const staysOpen = (result: CallResult): boolean =>
   result.ok && result.servedBy !== null && result.response.status > 0 && !asksToClose(result.response.headers);
 
@@ -36,7 +36,7 @@ export function sendPooled(io: ClientIo, pool: ConnectionPool, origin: string, c
   io.connect(token, hold ? { ...call, request, hold } : call);
 }
 
-/** Ends the pending request. */
+/** Ends the pending request, and closes its connection unless that stays open. */
 export function settle(io: ClientIo, pool: ConnectionPool, token: string, result: CallResult): void {
   pool.reused = null;
   if (!staysOpen(result)) release(io, pool, token);

@@ -235,7 +235,7 @@ function addressOf({ scheme, authority, path }: Url): string {
   return `${scheme}://${authority}${path}`;
 }
 
-/** `2026-01-02 03:04:05` */
+/** Formats a time as `2026-01-02 03:04:05`. */
 export function stamp(ms: number): string {
   return formatDate(ms, '%F %T');
 }
