@@ -1,9 +1,9 @@
-/** Reads a message from a page's WebSocket. The session trusts its messages, and an error in it stops the simulation for everyone. */
+/** Validates a message from a page's WebSocket. The session trusts its messages, and an error in it stops all pages. */
 import * as v from 'valibot';
 import type { PageMessage } from '../../protocol/worker-messages.ts';
 import { checkCall, finite, flag, tagged, terminalSize, text, view, whole } from '../../scripting/call-schemas.ts';
 
-/** Other pages wait while time is advanced, and nobody can cancel it. */
+/** Limits one `advance` call, because other pages wait while it runs, and nobody can cancel it. */
 const MAX_ADVANCE_SECONDS = 86_400;
 
 const sized = { host: text, columns: terminalSize, rows: terminalSize };

@@ -1,6 +1,6 @@
 /**
- * Chooses which of the given managers the watcher talks to. During an outage it keeps probing all of them, and takes
- * the first that has a leader and belongs to the same swarm.
+ * Chooses which manager of a real swarm the watcher (`npm run watch`) talks to. During an outage it keeps probing all
+ * of them, and takes the first that has a leader and belongs to the same swarm.
  */
 
 import { parseJson } from '../../lib/parse-json.ts';
@@ -17,7 +17,7 @@ export interface ManagerClient {
 export interface Search {
   /** Tells whether a node is a manager of the watched swarm, as far as is known. */
   isManager(nodeId: string): boolean;
-  /** Called with the most telling outage whenever a probe has failed. */
+  /** Called with the most informative outage whenever a probe has failed. */
   onOutage(outage: Outage, address: string): void;
   /** Called at most once, with the node of the manager that is now in use. */
   onFound(nodeId: string | null): void;
@@ -37,7 +37,7 @@ const MAX_PROBE_BYTES = 16 * 1024 * 1024;
 const PROBE_PAUSE_MS = 2500;
 /** Probes of a daemon that is unreachable or refuses back off to this interval. */
 const LONGEST_PAUSE_MS = 10_000;
-/** The most telling cause first: a manager that answers knows more about the swarm than one that does not. */
+/** The most informative cause first: a manager that answers knows more about the swarm than one that does not. */
 const CAUSES: readonly Outage['cause'][] = ['lost-quorum', 'no-leader', 'stalled', 'unreachable', 'refused'];
 const OTHER_SWARM: Outage = { cause: 'refused', reason: 'this manager belongs to another swarm' };
 const STALLED: Outage = { cause: 'stalled', reason: 'the daemon answers, but requests about the swarm hang' };
@@ -58,7 +58,7 @@ export class ManagerPool {
   readonly #answeredAt = new Map<ManagerClient, number>();
   #patience = FIRST_PATIENCE_MS;
 
-  /** Sends each request to the manager in use. A failed request is never repeated, because it may have had an effect. */
+  /** Sends each request to the manager in use. A failed one is never repeated, because it may have had an effect. */
   readonly client: DaemonClient = {
     get: async (path, query) => this.#usable().get(path, query),
     request: async (request) => this.#usable().request(request),
@@ -110,7 +110,7 @@ export class ManagerPool {
     };
 
     const report = (manager: ManagerClient, outage: Outage) => {
-      // A vaguer answer does not withdraw what the manager has said. Requests hang again after a leader has stepped down.
+      // A vaguer answer does not replace a precise one, since requests hang again after a leader has stepped down.
       const known = outages.get(manager);
       if (!known || !isAnswering(outage) || rankOf(outage) <= rankOf(known)) outages.set(manager, outage);
       // At the start, nothing is wrong until every manager has been tried.

@@ -9,10 +9,10 @@ import type { DaemonError } from './daemon-client.ts';
 
 export type Outage = Pick<StaleView, 'cause' | 'reason'>;
 
-/** A manager answers so after some seconds without a leader, however many managers are alive. */
+/** Matches a manager's error after some seconds without a leader, however many managers are alive. */
 const NO_LEADER = /does not have a leader/i;
 const TIMED_OUT = /deadline ?exceeded/i;
-/** A manager answers so while it still forwards requests to a leader that has gone. */
+/** Matches a manager's error while it still forwards requests to a leader that has gone. */
 const LEADER_CHANGING = /code = (Unavailable|Canceled)|lost leader status|no elected cluster leader/i;
 
 export function outageOf({ status, message: reason }: DaemonError): Outage {
@@ -21,7 +21,7 @@ export function outageOf({ status, message: reason }: DaemonError): Outage {
   return { cause: TIMED_OUT.test(reason) || LEADER_CHANGING.test(reason) ? 'stalled' : 'refused', reason };
 }
 
-/** A leader that has lost its majority answers reads until it steps down, but its list of nodes shows the loss. */
+/** Detects a lost quorum in a list of nodes. A leader without a majority answers reads until it steps down. */
 export function minorityIn(nodes: unknown): Outage | null {
   const members = (Array.isArray(nodes) ? nodes : [])
     .map((node) => text(inner(fieldsOf(node), 'ManagerStatus'), 'Reachability'))

@@ -33,7 +33,7 @@ import type { NodeRow, ServiceRow, TaskRow } from './swarm-rows.ts';
 /** Tasks that belong to no service (containers attached to networks) are kept under this name. */
 const NO_SERVICE = '';
 
-/** A delta is taken every second, so after a longer pause the watcher's own machine has been asleep. */
+/** A delta is taken every second, so a longer pause means that the watcher's own machine has been asleep. */
 const ASLEEP_AFTER: Micros = 30_000_000;
 
 interface KnownNode {
@@ -315,7 +315,7 @@ export class SwarmState {
     return [...this.#tasks.values()].flatMap((tasks) => [...tasks.values()].map(({ view }) => view));
   }
 
-  // --- rows -----------------------------------------------------------------------------------------------------------------
+  // --- rows ----------------------------------------------------------------------------------------------------------
 
   /** Returns the node's host name, with a prefix of its id if another node has the same name. */
   #nameOf(row: NodeRow): string {
@@ -434,7 +434,7 @@ export class SwarmState {
     };
   }
 
-  // --- events ---------------------------------------------------------------------------------------------------------------
+  // --- events --------------------------------------------------------------------------------------------------------
 
   #emit<Kind extends EventKind>(kind: Kind, objects: ObjectRef[], cause: EventId, data: EventPayloads[Kind]): EventId {
     if (this.#isFirst && !kind.startsWith('watch.')) return 0;
@@ -544,7 +544,7 @@ export class SwarmState {
 const names = new Intl.Collator('en', { numeric: true });
 const byName = (a: NodeRow, b: NodeRow): number => names.compare(a.hostname, b.hostname);
 
-/** Slots in which a task has ended by itself and none is to follow: the restart policy allows no more. */
+/** Counts the slots whose task has ended by itself, and whose restart policy allows no replacement. */
 function slotsLeft(tasks: readonly KnownTask[]): number {
   const left = new Set<string>();
   // Only the latest task counts: an earlier failure says nothing about a slot whose node was then lost or drained.
@@ -557,7 +557,7 @@ function slotsLeft(tasks: readonly KnownTask[]): number {
   return left.size;
 }
 
-/** Slots whose last task to be started has failed or was rejected, and in which none has run since. */
+/** Counts the slots whose last started task has failed or was rejected, and in which none has run since. */
 function slotsFailed(tasks: readonly KnownTask[]): number {
   const failed = new Set<string>();
   for (const { row, view } of [...tasks].sort((a, b) => a.view.since - b.view.since)) {
@@ -587,10 +587,10 @@ function taskRefs({ id, serviceId, nodeId, machine }: TaskView): ObjectRef[] {
   return refs;
 }
 
-/** Returns a task's slot, or its node if the service has no slots. */
 const isStarting = ({ state, desiredState }: TaskView): boolean =>
   state !== 'running' && !ENDED_STATES.has(state) && (desiredState === 'complete' || !ENDED_STATES.has(desiredState));
 
+/** Returns a task's slot, or its node if the service has no slots. */
 const slotOf = ({ view, nodeId }: TaskRow): string => (view.slot > 0 ? `slot ${view.slot}` : `node ${nodeId}`);
 
 /** Maps each task to its replacement: the newest task of the same slot, or of the same node if there are no slots. */
