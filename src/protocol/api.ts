@@ -30,7 +30,7 @@ export interface ApiResponse {
   streaming?: boolean;
 }
 
-/** The answer to a read that did not run through the cluster. */
+/** The answer to a read that was served from the current state, without advancing the simulation. */
 export interface Peeked {
   /** Null: no daemon answers on that host. */
   response: ApiResponse | null;
@@ -55,14 +55,14 @@ export interface ApiClient {
   request(request: ApiRequest): Promise<ApiResponse>;
   /**
    * Opens a streaming request. `onChunk` is called in order; `done` resolves at the end of the stream, and rejects with
-   * `StreamError` if the daemon reports an error at that end, or `ConnectionError` if the connection breaks.
-   * `cancel` closes the connection (Ctrl-C). `send` writes to it (`attach`, `exec`); null: nothing more will be written.
+   * `StreamError` if the daemon reports an error at that end, or `ConnectionError` if the connection breaks. `cancel`
+   * closes the connection (Ctrl-C). `send` writes to it (`attach`, `exec`); null: nothing more will be written.
    */
   stream(
     request: ApiRequest,
     onChunk: (chunk: ApiChunk) => void,
   ): { response: Promise<ApiResponse>; done: Promise<void>; cancel(): void; send(text: string | null): void };
-  /** Absent where nothing explains commands. */
+  /** Receives the commands' errors and waits for the page to explain. Absent where there is no such page. */
   readonly reporter?: CommandReporter | undefined;
 }
 
@@ -87,7 +87,7 @@ export class StreamError extends Error {
 export interface VirtualClock {
   /** Milliseconds since the Unix epoch, in the simulated world. */
   now(): number;
-  /** Resolves after `ms` of virtual time, or at once when `signal` is (or gets) aborted: look at `signal.aborted` after it. */
+  /** Resolves after `ms` of virtual time, or as soon as `signal` is aborted. Check `signal.aborted` afterwards. */
   sleep(ms: number, signal?: CancelSignal): Promise<void>;
   /**
    * Holds virtual time until real asynchronous `work`, such as loading code, is done. Absent where time does not run by

@@ -1,6 +1,6 @@
 /**
- * Snapshot + delta -> snapshot, as pure functions. Rows that did not change stay the same objects, tables that did not change
- * the same arrays: so `===` tells what to draw again. A changed row keeps its place in the order; a new one goes to the end.
+ * Applies a delta to a snapshot, as pure functions. Unchanged rows and tables keep their identity, so `===` shows what
+ * to redraw. A changed row keeps its position, and a new one goes to the end.
  */
 import type { LoadView, NetworkView } from './network-view.ts';
 import { positionsOf, reusePositions } from './row-positions.ts';

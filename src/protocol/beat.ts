@@ -1,9 +1,12 @@
-/** A branch's history as the viewer meets it. The time bar makes its chapters of beats, and Previous and Next go to their stops. */
+/**
+ * A beat is a span of the simulation's history with one caption. The time bar groups beats into chapters, and Previous
+ * and Next jump to their stops. A story (`story.ts`) is the narration of one action and its effects.
+ */
 import type { EventId, Micros } from './events.ts';
 import { type ShownMessages, type Topic, TURN_STAGES } from './highlight.ts';
 import type { StoryStep } from './story.ts';
 
-/** A story's step `election` is two chapters: the votes take milliseconds, and the winner's `takeover` takes seconds. */
+/** A chapter of the time bar. An `election` makes two: the votes take milliseconds, and the `takeover` seconds. */
 export type ChapterStep = StoryStep | 'takeover';
 
 export interface BeatStory {
@@ -14,11 +17,11 @@ export interface BeatStory {
   /** The steps that are expected to follow. */
   readonly coming: readonly ChapterStep[];
   readonly nodes: readonly string[];
-  /** Changes with the caption. */
+  /** A key that changes whenever the caption does. */
   readonly caption: string;
   /** How long that caption is expected to hold. */
   readonly span: Micros;
-  /** Set in a joint story, of which the other fields describe the current part. `names` are the subjects of all parts at this step. */
+  /** Set if stories overlap; the other fields then describe the current one. `names` are all subjects at this step. */
   readonly joint?: { readonly names: readonly string[]; readonly parts: readonly BeatPart[] };
 }
 
@@ -27,14 +30,14 @@ export interface BeatPart extends Pick<BeatStory, 'trigger' | 'coming'> {
   readonly names: readonly string[];
 }
 
-/** A time with one caption and at most one stretch of highlights. It lasts until the next beat. */
+/** A span with one caption and at most one group (`stretch`) of highlighted messages. It lasts until the next beat. */
 export interface Beat {
   readonly at: Micros;
-  /** Null while no story moves, which includes a recap. */
+  /** Null while no story is in progress, which includes its closing recap. */
   readonly story: BeatStory | null;
   /** `span` is how long the stretch is expected to last. */
   readonly highlight: { readonly topic: Topic; readonly stretch: number; readonly span: Micros } | null;
-  /** The moment that shows it best. Null if it brings nothing new. */
+  /** The time that shows it best, at which Previous and Next pause. Null if it brings nothing new. */
   readonly stop: Micros | null;
   /** The duration of the step that this beat ends, if two events mark it. */
   readonly lasted?: Micros;

@@ -1,11 +1,12 @@
 /**
- * What only the `docker` client or the shell knows about a command: that it failed or did nothing, that it still waits, or what it left out of a stack file.
- * A report is a recorded input, so a replay has it too. It emits no event and draws no random number, and only the diagnosis
- * and the picture read it, except that stand-ins call the services in `dependsOn`.
+ * Reports what only the `docker` client or the shell knows about a command: that it failed, did nothing or still waits,
+ * or what it left out of a stack file. A report is a recorded input, so a replay has it too. It emits no event and
+ * draws no random number. Only the diagnosis and the views read it, except that stand-ins (the generic programs that
+ * replace unknown images) call the services in `dependsOn`.
  */
 import type { EventId, Micros } from './events.ts';
 
-/** `command` is always without arguments, as in `docker service create`. It is empty if the shell reports a whole line. */
+/** `command` has no arguments, as in `docker service create`. It is empty if the shell reports a whole line. */
 export type CommandReport =
   | { is: 'ended'; command: string; error: CommandError | null }
   /** `key` pairs it with its `resumed`. */
@@ -15,20 +16,18 @@ export type CommandReport =
   | { is: 'built'; images: readonly string[] };
 
 /**
- * Says where the simulator has taken the real thing's place, which neither a command's exit status nor its output need show.
- * A fact goes only to the command's terminal, and is not recorded.
- * - `stand-in`: a stand-in has answered a request.
- * - `offline`: a request would have needed the real internet.
- * - `skipped`: a program is not simulated, and is assumed to succeed.
+ * Tells a command's terminal that the simulator has faked something, which the output need not show. It is not
+ * recorded. `stand-in`: a stand-in has answered a request. `offline`: a request would have needed the real internet.
+ * `skipped`: a program is not simulated, and is assumed to succeed.
  */
 export type CommandFact = 'stand-in' | 'offline' | 'skipped';
 
 export interface CommandError {
-  /** The daemon's message, or else the client's. The shell gives at most a standard phrase, because output can be private. */
+  /** The daemon's message, or else the client's. The shell gives only a standard phrase, as output can be private. */
   message: string;
   /** The variables in `.env` with which the stack file would have loaded. */
   variables?: readonly string[];
-  /** It can work through several objects, and the daemon has accepted a change to one. */
+  /** The command handles several objects, and the daemon has accepted a change to one. */
   isPartial?: true;
   /** The command has succeeded without doing anything. `message` is what it printed about that, and may be empty. */
   hadNoEffect?: true;
@@ -60,7 +59,7 @@ export const MISFITS = [
   'variable',
 ] as const;
 
-/** The word of a command line or stack file that does not fit its definition. */
+/** A usage error: the word of a command line or stack file that does not fit its definition. */
 export interface Misfit {
   is: (typeof MISFITS)[number];
   /** Empty if it is missing. A part that may be private is replaced by an ellipsis. */
@@ -93,23 +92,23 @@ export interface DeployedService extends Omissions {
 export interface DeployedFile {
   stack: string;
   paths: readonly string[];
-  /** `name` has no prefix. `replicas` is absent if the file gives none. `before` is the number that the deployment found. */
+  /** `name` has no prefix. `replicas` is absent if the file gives none. `before` is the count before the deployment. */
   services: readonly { name: string; replicas?: number; before?: number }[];
   /** Absent: none. */
   differences?: readonly Difference[];
 }
 
-/** Services that the file no longer has, variables that became empty, and keys without effect. The most surprising is first. */
+/** Services missing from the file, variables that became empty, and keys without effect, the most surprising first. */
 export const DIFFERENCES = ['left-behind', 'unset', 'ignored'] as const;
 
-/** One way in which a deployed service differs from the file. `service` is its ID, and `names` are the variables or keys. */
+/** One way in which a deployed service differs from the file. `service` is an ID; `names` are variables or keys. */
 export interface Difference {
   is: (typeof DIFFERENCES)[number];
   service: string;
   names: readonly string[];
 }
 
-/** Takes the reports of the commands that talk to one daemon. */
+/** Receives the reports of the commands that talk to one daemon. */
 export interface CommandReporter {
   /** `line` is the rest of the command line, by which a loop is recognised. */
   ended(command: string, line: string, error: CommandError | null): void;

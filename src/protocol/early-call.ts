@@ -1,4 +1,6 @@
-/** A connection whose recent failures all came while its target was starting for the first time. They are no fault. */
+/**
+ * A connection between services that has failed only while its target was starting for the first time. It is no fault.
+ */
 export interface EarlyCall {
   /** Key of its `ConnectionView`. */
   readonly connection: string;

@@ -1,6 +1,7 @@
 /**
- * Every kind of event with its payload. A kind is dotted and lower case, with the broad area first. Payloads hold ids, numbers and
- * words, never whole objects, and are not part of the event hash. A field that a watched real swarm cannot know is optional.
+ * Every kind of event with its payload. A kind is dotted and lower case, with the broad area first. Payloads hold ids,
+ * numbers and words, never whole objects, and are not part of the event hash. A field that a watched real swarm cannot
+ * know is optional.
  */
 
 import type { ApiMethod } from './api.ts';
@@ -24,7 +25,7 @@ import type { StaleCause } from './stale-cause.ts';
 
 type Empty = Record<never, never>;
 type Named = { name: string };
-/** `fault` is the input that was in the way, such as a cut link or a firewall rule. The event's cause is only what ran into it. */
+/** `fault` is the event of the fault to blame, such as a cut link. The event's own cause is only what ran into it. */
 type Hindered = { fault?: EventId };
 type NodeRole = NodeView['role'];
 type Availability = NodeView['availability'];
@@ -48,7 +49,10 @@ export interface InputPayloads {
 
 /** Raft and the manager process. Members are given by host name. */
 export interface RaftPayloads {
-  /** `silentFor`: seconds since it heard from any other manager; 0 if it never has since it started. `isHandover`: the leader asked it to stand. */
+  /**
+   * `silentFor`: seconds since it heard from any other manager; 0 if it never has since it started. `isHandover`: the
+   * leader asked it to stand.
+   */
   'raft.election.started': Hindered & {
     term: number;
     silentFor: number;
@@ -70,7 +74,7 @@ export interface RaftPayloads {
     reasonCode: VoteRefusal | null;
   };
   'raft.leader': { term: number; votes: readonly string[]; members: number };
-  /** `lostMajority`: a leader has not heard from a majority for an election timeout. Only then can there be a `fault`. */
+  /** `lostMajority`: the leader heard from no majority for an election timeout. Only then can there be a `fault`. */
   'raft.stepped-down': Hindered & { term: number; was: RaftRole | 'pre-candidate'; lostMajority?: true };
   'raft.term': { term: number };
   /** Only after `raft-commit-rule off`. `term` is the entry's, and `leader` had committed it. */
@@ -84,8 +88,9 @@ export interface RaftPayloads {
   'raft.log-lost': Empty;
   'store.commit': { index: number; term: number; writer: string; changes: number };
   /**
-   * `inherited` are the events behind the last change in its log, which is committed now if it was not before. The only manager of a
-   * swarm also gives `knownUpTo`, the newest event behind any change in its log. A watched swarm gives only `hostname`.
+   * `inherited` are the events behind the last change in its log, which is committed now if it was not before. The only
+   * manager of a swarm also gives `knownUpTo`, the newest event behind any change in its log. A watched swarm gives
+   * only `hostname`.
    */
   'manager.leader.started': {
     term?: number;
@@ -123,8 +128,9 @@ export interface NodePayloads {
   'node.state': { hostname: string | null; state: NodeView['state']; from: NodeView['state']; message: string };
   'node.availability': { hostname: string | null; availability: Availability; from: Availability };
   /**
-   * The dispatcher gave up on a node after `periods` heartbeat periods of `period` each. `afterElection`: the node never registered with
-   * the new leader, which waits twice as long. `waited` is the actual wait, with the periods' jitter.
+   * The dispatcher gave up on a node after `periods` heartbeat periods of `period` each. `afterElection`: the node
+   * never registered with the new leader, which waits twice as long. `waited` is the actual wait, with the periods'
+   * jitter.
    */
   'node.silent': Hindered & {
     hostname: string;
@@ -265,7 +271,7 @@ export type RejectedNode = [
 /** The scheduler's ranking keys, in order of precedence. Lower is better. */
 export type RankedNode = [hostname: string, recentFailures: number, serviceTasks: number, allTasks: number];
 
-/** The scheduler's working. It is left out once a batch has used up its tracing budget. */
+/** The details of a scheduling decision. They are left out once a batch has used up its tracing budget. */
 export type SchedulerDetail = {
   gates?: readonly SchedulerFilter[];
   demands?: readonly string[];
@@ -332,7 +338,10 @@ export interface RuntimePayloads {
   };
   'container.health': { name: string; status: 'none' | 'starting' | 'healthy' | 'unhealthy' };
   'container.removed': Named;
-  /** `neededBytes` is null for a program that allocates without end. Without a limit, `limitBytes` is 0. The container survives the kill of an exec. */
+  /**
+   * `neededBytes` is null for a program that allocates without end. Without a limit, `limitBytes` is 0. The container
+   * survives the kill of an exec.
+   */
   'container.out-of-memory': { name: string; limitBytes: number; neededBytes: number | null; isExec?: true };
   /** `platform` is the image's and `architecture` is the host's. */
   'container.wrong-platform': { name: string; platform: string; architecture: string };

@@ -1,6 +1,6 @@
 /**
- * A finding says that something is so now. It exists exactly while its condition holds, however that came about. It crosses to
- * the page as a code with figures; the page supplies the words. `docs/findings.md` lists the codes.
+ * A finding is one result of the diagnosis, such as "quorum lost". It exists exactly while its condition holds. The
+ * page gets it as a code with parameters (`figures`), and supplies the text. `docs/findings.md` lists the codes.
  */
 
 import type { Difference, Misfit } from './command-report.ts';
@@ -26,7 +26,7 @@ export interface Subject {
   name: string;
 }
 
-/** Why a node takes no part in the swarm. `state-lost`: its swarm directory is gone. `error`: its daemon cannot start the node. */
+/** Why a node is out of the swarm. `state-lost`: its swarm directory is gone. `error`: its daemon cannot start it. */
 export type NodeOutage = Outage | 'left' | 'state-lost' | 'locked' | 'error' | 'machine-removed';
 
 /** How many managers can reach each other, out of how many, and how many a majority takes. */
@@ -36,7 +36,7 @@ export interface QuorumFigures {
   needed: number;
 }
 
-/** `obstacle` keeps it out of Raft even while it runs: its firewall drops the managers' port, it has lost its Raft log, or cannot write it. */
+/** A manager that is out of contact. An `obstacle` keeps it out of Raft even while it runs. */
 export interface MissingManager {
   node: string;
   outage: NodeOutage | null;
@@ -65,7 +65,10 @@ export interface NodeFigures {
   outage: NodeOutage | null;
   /** These would keep it out after its outage has been repaired. */
   also?: ('cable' | 'partition')[];
-  /** Without an outage, in the simulator: its daemon runs. `error` is why the managers refuse its certificate, if they do. `cutFrom` is the leader, to which this manager's link is cut. */
+  /**
+   * Without an outage, in the simulator: its daemon runs. `error` is why the managers refuse its certificate, if they
+   * do. `cutFrom` is the leader, to which this manager's link is cut.
+   */
   agent?: { error: string | null; dropsReplies?: true; cutFrom?: string };
 }
 
@@ -195,7 +198,7 @@ export type RequestEnd =
   | { is: 'no-task'; service: string }
   | { is: 'dropped'; node: string; reason: DropReason | CallFailure; detail: DropDetail | null };
 
-/** The reason why a command does not return. `cut-off`: there is a leader, but not on this manager's side. */
+/** The reason why a command hangs. `cut-off`: there is a leader, but not on this manager's side of a partition. */
 export type Obstacle =
   | { is: 'election' | 'quorum' | 'cut-off' }
   | { is: 'logs' | 'node'; service: string; node: string }
@@ -211,14 +214,14 @@ export type ServiceRelief =
 export type Relief = ServiceRelief | { is: 'nodes'; count: number; next?: ServiceRelief };
 
 export interface OverloadFigures {
-  /** Requests or items a second. With `isLocal`, both are those of its tasks on `node`, and the service has enough in all. */
+  /** Requests or items a second. With `isLocal`, both are of its tasks on `node`; the service has enough in all. */
   arriving: number;
   capacity: number;
   isLocal?: true;
   tasks: number;
   /**
-   * What holds back its slowest task, which is on `node`. `core`: it computes one request at a time. `cluster`: its node
-   * is full, and the others have too little to spare. `uneven`: it gets more than its share.
+   * What holds back its slowest task, which is on `node`. `core`: it computes one request at a time. `cluster`: its
+   * node is full, and the others have too little to spare. `uneven`: it gets more than its share.
    */
   bound: 'core' | 'limit' | 'node' | 'cluster' | 'uneven';
   node: string;
@@ -236,6 +239,7 @@ export interface OverloadFigures {
   via: number[];
 }
 
+/** The parameters of each finding, by its code. In the comments, "it" is the finding's subject. */
 export interface FindingFigures {
   'swarm-unreadable': { cause: Exclude<StaleCause, 'lost-quorum'>; reason: string; manager: string; wasRead: boolean };
   /** `quorum` is null if no manager can tell the figures. `containers` is null on a watched swarm. */
@@ -259,9 +263,15 @@ export interface FindingFigures {
   'raft-held': Record<never, never>;
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
   'no-manager': { workers: number; last: { node: string; outage: 'left' | 'state-lost' | 'machine-removed' } | null };
-  /** Each of these managers leads a swarm of its own. The snapshot is of `shown`'s. `forced` split from the others' swarm. `isLeaderless`: the last of them is only a manager of its swarm, which has no leader now. */
+  /**
+   * Each of these managers leads a swarm of its own. The snapshot is of `shown`'s. `forced` split from the others'
+   * swarm. `isLeaderless`: the last of them is only a manager of its swarm, which has no leader now.
+   */
   'several-swarms': { leaders: string[]; shown: string | null; forced: string | null; isLeaderless?: true };
-  /** `staleLeader` has lost its majority, and has not stepped down yet. `isAfterRepair`: it is timed from a repair, and not from the leader's loss. `elected` has won, and has yet to take over. */
+  /**
+   * `staleLeader` has lost its majority, and has not stepped down yet. `isAfterRepair`: it is timed from a repair, and
+   * not from the leader's loss. `elected` has won, and has yet to take over.
+   */
   'no-leader': {
     quorum: QuorumFigures;
     containers: number | null;
@@ -274,14 +284,18 @@ export interface FindingFigures {
   /** The node runs, but its manager does not. */
   'manager-stopped': { error: string };
 
-  /** `remotes` are the addresses that the command named. `isManager`: it has a manager's certificate, and otherwise none. `isAlone`: no other host is a manager. */
+  /**
+   * `remotes` are the addresses that the command named. `isManager`: it has a manager's certificate, and otherwise
+   * none. `isAlone`: no other host is a manager.
+   */
   'join-pending': { remotes: string[]; isManager: boolean; isAlone?: true; owners?: (AddressOwners | null)[] };
   /** The node is not Down yet. `tasks` is how many the managers count as running on it. */
   'node-silent': NodeFigures & { state: NodeView['state']; tasks: number; hasLeader: boolean; isUnreachable?: true };
   /**
-   * `stillRunning` counts the task containers that run on it all the same. `docker service ls` still counts its `listed` tasks as
-   * running. `otherLeader` leads the separate swarm in which it works. `isVoting`: only its agent is missed, and its manager takes part in Raft.
-   * `isRepaired`: nothing is known against it, and the node, a port or a link has been repaired since it was marked Down.
+   * `stillRunning` counts the task containers that run on it all the same. `docker service ls` still counts its
+   * `listed` tasks as running. `otherLeader` leads the separate swarm in which it works. `isVoting`: only its agent is
+   * missed, and its manager takes part in Raft. `isRepaired`: nothing is known against it, and the node, a port or a
+   * link has been repaired since it was marked Down.
    */
   'node-down': NodeFigures &
     WatchedLoss & {
@@ -306,7 +320,7 @@ export interface FindingFigures {
     twin?: string;
     isOff?: true;
   };
-  /** The machine believes that it is in the swarm, which has no such node. `isManager`: it has missed its demotion too. */
+  /** The swarm has removed the node, and the machine does not know. `isManager`: it has missed its demotion too. */
   'node-removed': {
     isManager: boolean;
     stillRunning: number;
@@ -334,9 +348,10 @@ export interface FindingFigures {
   'clock-wrong': { rate: number; aheadSeconds: number; silences: boolean };
 
   /**
-   * `cutOff` are the nodes that reach no majority of the managers. `link` is one of the `pairs` that are cut. `disconnected` is the
-   * swarm's only manager, if its cable is what cuts them. `unrelated` pairs include none of `cutOff`. `isOneWay`: only that direction of `link` is cut.
-   * `unreachable` are the other managers that the leader has marked so, and to which its link is cut.
+   * `cutOff` are the nodes that reach no majority of the managers. `link` is one of the `pairs` that are cut.
+   * `disconnected` is the swarm's only manager, if its cable is what cuts them. `unrelated` pairs include none of
+   * `cutOff`. `isOneWay`: only that direction of `link` is cut. `unreachable` are the other managers that the leader
+   * has marked so, and to which its link is cut.
    */
   partition: {
     cutOff: string[];
@@ -414,7 +429,7 @@ export interface FindingFigures {
     hasStaleTasks?: true;
   };
 
-  /** `running` tasks really run, while the managers count `counted`. `limit` may keep a lost task from being replaced. */
+  /** `running` tasks really run; the managers count `counted`. `limit` may keep a lost task from being replaced. */
   'tasks-missing': {
     running: number;
     counted: number;
@@ -454,7 +469,7 @@ export interface FindingFigures {
     unavailable: { node: string; is: 'drain' | 'pause' | 'down' }[];
     /** If there are none of those: the unavailable nodes that also lacked room when the scheduler last looked. */
     crowded?: string[];
-    /** No node meets its constraints, which Docker's message omits, because it names each node's first obstacle only. */
+    /** No node meets its constraints. Docker's message omits that, as it names only each node's first obstacle. */
     isRuledOut?: true;
     /** Every node that lacks resources has also reached the limit of replicas per node. */
     isAtLimit?: true;
@@ -510,7 +525,11 @@ export interface FindingFigures {
   };
   /** `others` slots of the service have lost a task too. */
   'task-failed': ExitFigures & { others?: number; isStartedAgain?: true };
-  /** `slots` of the service are in such a loop, and `others` in one with another exit code. In `nearly` of them two tasks have exited, which is no loop yet. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. It uses the service `lacks`, which runs no task. */
+  /**
+   * `slots` of the service are in such a loop, and `others` in one with another exit code. In `nearly` of them two
+   * tasks have exited, which is no loop yet. Tasks of the `regained` services had ended just before the latest exit,
+   * and the running task reaches those services. It uses the service `lacks`, which runs no task.
+   */
   'crash-loop': ExitFigures &
     Unreached & {
       slots: number;
@@ -525,7 +544,10 @@ export interface FindingFigures {
     };
   /** `others` of its tasks are paused too. */
   'task-paused': { task: string; node: string; container: string; others: number };
-  /** `stopped` tasks in a row were stopped as unhealthy, and some in `others` slots. `output` is the check's; it is empty on a watched swarm. */
+  /**
+   * `stopped` tasks in a row were stopped as unhealthy, and some in `others` slots. `output` is the check's; it is
+   * empty on a watched swarm.
+   */
   unhealthy: Unreached & {
     task: string;
     taskId: string;
@@ -553,10 +575,16 @@ export interface FindingFigures {
   };
   /** Tasks exited with code 0, and the restart policy asks for no more. */
   'service-finished': { count: number; isGlobal?: true };
-  /** A global service has no task, because no node is eligible. A job looks for nodes only when it starts. `unavailable` meets its constraints, and is not Ready and Active. */
+  /**
+   * A global service has no task, because no node is eligible. A job looks for nodes only when it starts. `unavailable`
+   * meets its constraints, and is not Ready and Active.
+   */
   'no-eligible-node': { isJob?: true; unavailable?: string };
   'scaled-to-zero': Record<never, never>;
-  /** `awaits` is a new task that the updater waits for, on a node that is not heard. `isUnreported`: a later command has cleared its status. */
+  /**
+   * `awaits` is a new task that the updater waits for, on a node that is not heard. `isUnreported`: a later command has
+   * cleared its status.
+   */
   'update-running': {
     isRollback: boolean;
     hasLeader: boolean;
@@ -576,7 +604,10 @@ export interface FindingFigures {
     total: number;
     awaits: { task: string; node: string | null } | null;
   };
-  /** `also` are further nodes of its slot whose volume has data, the oldest first. `isLost`: the first volume was destroyed with its disk or its host. */
+  /**
+   * `also` are further nodes of its slot whose volume has data, the oldest first. `isLost`: the first volume was
+   * destroyed with its disk or its host.
+   */
   'volume-left-behind': {
     task: string;
     volume: string;
@@ -602,8 +633,8 @@ export interface FindingFigures {
   >;
 
   /**
-   * The subject is the daemon's node. `names` are what the error is about, and `user` is what holds on to that. `similar` is an
-   * existing name that may have been meant.
+   * The subject is the daemon's node. `names` are what the error is about, and `user` is what holds on to that.
+   * `similar` is an existing name that may have been meant.
    */
   'command-refused': {
     command: string;
@@ -628,7 +659,7 @@ export interface FindingFigures {
   };
   /** `command` and `message` are empty if only the shell has reported it. */
   'command-failed': { command: string; message: string; exit: number | null };
-  /** If the server's own request failed meanwhile, `call` names that, and `end` is its end. `log` is that of `server`. */
+  /** If the server's own request failed, `call` names that, and `end` is its end. `log` is that of `server`. */
   'request-failed': {
     address: string;
     result: CallFailure | number;
@@ -646,7 +677,7 @@ export interface FindingFigures {
   'command-waiting': { command: string; obstacle: Obstacle };
   /** The subject is the service, or else the node of `container`. */
   'option-after-image': { option: string; container: string | null };
-  /** A container publishes the port on the node `elsewhere`. `inner` is a service that listens on it, and publishes it as another. */
+  /** A container publishes the port on the node `elsewhere`. The service `inner` publishes it as another port. */
   'port-not-published': {
     port: number;
     elsewhere: string | null;
@@ -718,5 +749,5 @@ export interface WatchedLoss {
   newLeader?: string;
 }
 
-/** Its service has long queues. */
+/** Returns true if the finding says that its service has long queues. */
 export const isBehind = ({ code }: Pick<Finding, 'code'>): boolean => code === 'overloaded' || code === 'catching-up';

@@ -1,11 +1,11 @@
-/** Importing a stack or a swarm: what the user gives, and what the simulator supplies for it. See `docs/your-stack.md`. */
+/** The types for importing a stack or swarm: the user's input, and what is assumed for it. See `docs/your-stack.md`. */
 
 export interface ImportRequest {
   /** Pasted text: a Compose file, docker's output, or both. */
   text?: string;
   /** Chosen files by path, with `/` between folders. The stack files are among them, unless `text` is one. */
   files?: Readonly<Record<string, string>>;
-  /** The paths of the stack files, in the order of `docker stack deploy -c`. Absent: they are found by name and content. */
+  /** The stack files' paths, in the order of `docker stack deploy -c`. Absent: they are found by name and content. */
   stackFiles?: readonly string[];
   /** The file, folder or address after which the stack is named. Absent: its first stack file, or `pasted`. */
   name?: string;
@@ -13,7 +13,7 @@ export interface ImportRequest {
   stackName?: string;
   /** If the stack files have to be found, an override file is not among them, as with `docker stack deploy`. */
   skipsOverride?: boolean;
-  /** The plan says what the clients call. */
+  /** Asks for `ImportPlan.web`, the routes that the background clients will call. */
   plansClients?: boolean;
   /** Absent: the described swarm, or three managers and two workers. */
   nodes?: { managers: number; workers: number };
@@ -24,11 +24,11 @@ export interface ImportRequest {
   asWritten?: boolean;
   /** Keeps only the files and variables that the stack uses, as for a dropped folder. */
   onlyUsed?: boolean;
-  /** Present if an import is repeated: its `LeftOut.texts`, or nothing. All of `files` then stay, under the same paths. */
+  /** Set if an import is repeated: its `LeftOut.texts`, or nothing. All of `files` then stay, under the same paths. */
   spareFiles?: Readonly<Record<string, string>>;
 }
 
-/** `docker compose` merges such a file by itself, and `docker stack deploy` only if `-c` names it. */
+/** Returns true for an override file. `docker compose` merges it by itself, `docker stack deploy` only with `-c`. */
 export const isOverrideName = (path: string): boolean => /override[^/]*$/i.test(path);
 
 /** The files and variables that an import did not keep. They are never saved. */
@@ -62,7 +62,7 @@ export type MaskedAs = 'report' | 'export' | 'terminal' | 'recording';
 /** The name of every scenario that copies a real swarm. */
 export const COPIED_SWARM = 'taken-home';
 
-/** Only such a scenario holds values from outside the simulator. */
+/** Returns true for an imported stack or a copied swarm. Only those hold values from outside the simulator. */
 export const isImported = ({ name, imported }: { name: string; imported?: ImportedStack }): boolean =>
   imported !== undefined || name === COPIED_SWARM;
 

@@ -1,4 +1,7 @@
-/** A story turns out to be joint only when a second action overlaps it, so its earlier beats learn that from the later ones. */
+/**
+ * Finds which stories (`story.ts`) of a history overlap, and so are shown as one joint story. That is known only once
+ * the second action begins, so the earlier beats (`beat.ts`) are assigned from the later ones.
+ */
 import type { Beat, BeatStory } from './beat.ts';
 import type { EventId } from './events.ts';
 

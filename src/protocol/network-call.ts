@@ -10,7 +10,7 @@ import type { Firewall } from './firewall.ts';
 import type { RushHour } from './rush-hour.ts';
 import type { WebRoute } from './web-route.ts';
 
-/** The network clients report these too. */
+/** Re-exported for the network clients, which report these too. */
 export type { CommandFact };
 
 /** The first message on a connection. With `text`, `body` holds the message of a protocol other than HTTP. */
@@ -62,7 +62,7 @@ export type NetworkCall =
       timeoutMs: number;
       /** Keeps the connection open after the response. Later data from the server arrives as `pushed`. */
       hold?: boolean;
-      /** A held connection ends when it has been idle for this long, or for as long as its server keeps it. Absent: never. */
+      /** A held connection ends after this idle time, or after its server's own limit. Absent: never. */
       idleMs?: number;
       /** The id of a held connection, which this call takes over if it is still open. */
       continues?: number;
@@ -74,7 +74,7 @@ export type NetworkCall =
 /** A connection with its request. */
 export type ConnectCall = Extract<NetworkCall, { kind: 'connect' }>;
 
-/** A load generator outside the cluster. It sends GET requests at a fixed rate, to the targets in turn. */
+/** The settings of a load generator outside the cluster. It sends GET requests at a fixed rate, to targets in turn. */
 export interface LoadOrder {
   targets: readonly { host: string; port: number }[];
   path: string;
@@ -83,19 +83,19 @@ export interface LoadOrder {
   /** A request counts as failed after this long. */
   timeoutMs: number;
   /**
-   * Marks the cluster's background clients. They ignore `targets` and follow the nodes and published ports. There is at most one
-   * such load: a new one replaces it.
+   * Marks the cluster's background clients. They ignore `targets` and follow the nodes and published ports. There is at
+   * most one such load: a new one replaces it.
    */
   ambient?: true;
-  /** Turns the background clients into visitors, or back. Absent: they stay what they were. */
+  /** Turns the background clients into visitors, who use the application as people do, or back. Absent: no change. */
   visitors?: boolean;
   /**
-   * Keeps the background clients to web ports and to these routes. Absent: they stay as they were, and at first call every
-   * TCP port.
+   * Keeps the background clients to web ports and to these routes. Absent: they stay as they were, and at first call
+   * every TCP port.
    */
   web?: readonly WebRoute[];
   rushHour?: RushHour;
-  /** The targets follow the nodes that are on and serve this published port, as behind a load balancer with health checks. */
+  /** The targets follow the nodes that are on and serve this published port, as behind a load balancer. */
   follows?: number;
   /** The `Host` header. Absent: the first target's name. */
   host?: string;
@@ -109,12 +109,12 @@ export const DEFAULT_CLIENT_RATE = 2;
 /** Covers the SYN retransmission after 7 s, by which gossip has usually taken a dead task out of the load balancers. */
 export const CLIENT_TIMEOUT_MS = 10_000;
 
-/** The order for the background clients. */
+/** Returns the settings for the background clients, which the code calls the ambient load. */
 export function ambientOrder(perSecond: number, timeoutMs = CLIENT_TIMEOUT_MS, visitors?: boolean): LoadOrder {
   return { targets: [], path: '/', perSecond, timeoutMs, ambient: true, ...(visitors !== undefined && { visitors }) };
 }
 
-/** Where a call comes from: a shell on a machine, a process in one of its containers (by id), or a client outside (a browser). */
+/** Where a call comes from: a machine's shell, a process in one of its containers (by id), or a browser outside. */
 export type CallOrigin = { machine: string; container?: string } | 'outside';
 
 export interface CallAnswer {
@@ -124,7 +124,7 @@ export interface CallAnswer {
   body: string;
   /** The server's certificate chain as PEM, if it speaks TLS. */
   certificate?: string;
-  /** The real server would answer differently. */
+  /** Set if the simulator has faked this answer, so that the real server's would differ. */
   fact?: CommandFact;
 }
 
@@ -152,7 +152,7 @@ export type CallResult =
       local: CallEnd;
       /** The container that answered. It is for display: a real client could not know it. */
       servedBy: { machine: string; container: string } | null;
-      /** That container, or one that it called, spent CPU time on the request. A real client could not know that either. */
+      /** That container, or one that it called, spent CPU time on the request. This too is only for display. */
       hadCost?: true;
       /** The id of the flow, for looking up its path. */
       flow: number;

@@ -19,7 +19,7 @@ export type FlowOrigin =
   /** A client outside the cluster (a browser): it reaches the machines by their addresses. */
   | { readonly kind: 'outside' };
 
-/** A client's destination: a name or an address, and a port (0 with icmp). */
+/** A client's destination: a name or an address, and a port (0 with icmp). A flow is one connection or ping. */
 export type FlowGoal = Readonly<CallTarget>;
 
 /** The stages of a host that a packet passes through. */
@@ -145,7 +145,7 @@ export interface FlowView {
 export interface RequestView {
   /** Counts up in the order in which requests end. */
   readonly id: number;
-  /** `typed`: a command or the browser sent it, or caused it. `load`: a load generator. `internal`: a container, of its own accord. */
+  /** `typed`: a command or the browser sent or caused it. `load`: a load generator. `internal`: a container itself. */
   readonly kind: 'typed' | 'load' | 'internal';
   /** It is `typed`, but a server sent it on the user's behalf. */
   readonly isCaused?: boolean;
@@ -203,7 +203,7 @@ export interface LoadView {
   /** A request counts as failed after this long. */
   readonly timeout: Micros;
   readonly targets: readonly FlowGoal[];
-  /** Marks the cluster's background clients, whose targets follow the nodes and published ports. They are listed last. */
+  /** Marks the background clients, whose targets follow the nodes and published ports. They are listed last. */
   readonly ambient?: true;
   readonly rushHour?: RushHour;
   /** See `LoadOrder.web`. */
@@ -221,7 +221,7 @@ export interface LoadView {
   readonly waiting?: number;
   /** When those were sent: the first of each half second. */
   readonly waitingSentAt?: readonly Micros[];
-  /** Only the ambient load has it. */
+  /** The totals across all changes of the rate. Only the background clients have them. */
   readonly overall?: AmbientRequests;
   /** Answers by container. */
   readonly byContainer: Readonly<Record<string, number>>;
@@ -231,11 +231,11 @@ export interface LoadView {
   /** When the first and the last of the failed requests were sent. Absent: none has failed. */
   readonly failedBetween?: { readonly from: Micros; readonly to: Micros };
   readonly lastSecond: { readonly sent: number; readonly answered: number; readonly failed: number };
-  /** Of the last answers, in microseconds. */
+  /** The latency of the last answers, in microseconds. */
   readonly latency: { readonly median: Micros; readonly p95: Micros; readonly most: Micros };
 }
 
-/** The background clients' requests across all changes of their rate. The lists are bounded, and end with the newest. */
+/** The background clients' requests across all changes of rate. The lists are bounded, and end with the newest. */
 export interface AmbientRequests {
   readonly answered: number;
   /** Those of `answered` with a status from 400 to 499. */
@@ -314,7 +314,7 @@ export interface EndpointView {
   readonly binding: 'none' | 'enabled' | 'disabled';
 }
 
-/** A task's `name` has no ids, as in `web.1`. A `vip` has the name of its service, and a `balancer` that of its node. */
+/** A task's `name` has no ids, as in `web.1`. A `vip` has its service's name, and a `balancer` its node's. */
 export type AddressOwner =
   | { readonly is: 'task'; readonly name: string; readonly node: string }
   | { readonly is: 'container' | 'vip' | 'node' | 'balancer'; readonly name: string };
@@ -369,7 +369,7 @@ export interface PointerView {
   /** Endpoint chosen last. */
   readonly last: string | null;
   readonly connections: number;
-  /** The connections of each of the balancer's `destinations`. Absent before the first, and with more than 100 destinations. */
+  /** The connections to each of the balancer's `destinations`. Absent before the first, and with over 100 of those. */
   readonly sent?: readonly number[];
   /** Those of `sent` that failed or got a status of 500 or more. Absent: none. */
   readonly failed?: readonly number[];
@@ -387,7 +387,7 @@ export interface NetworkView {
   /** Watched flows in flight, then those that ended last. */
   readonly flows: readonly FlowView[];
   readonly loads: readonly LoadView[];
-  /** One finished request of a load generator with its hops, replaced every few seconds. It has no events and is not in `flows`. */
+  /** A load generator's finished request with its hops, renewed every few seconds. It is not in `flows` or events. */
   readonly sample?: FlowView | undefined;
   /** The latest such request that failed or got a server error. */
   readonly failedSample?: FlowView | undefined;

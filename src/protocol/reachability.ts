@@ -1,6 +1,6 @@
 /**
- * Reads from a snapshot which managers can reach each other and which nodes are cut off from them. `Snapshot.quorum` is one manager's
- * point of view, which is wrong while an isolated leader has not stepped down yet.
+ * Reads from a snapshot which managers can reach each other and which nodes are cut off from them. `Snapshot.quorum` is
+ * one manager's point of view, which is wrong while an isolated leader has not stepped down yet.
  */
 import type { ClosedPort } from './firewall.ts';
 import type { LinkView, MachineView, Snapshot } from './snapshot.ts';
@@ -25,7 +25,7 @@ type ReachabilityInput = Pick<Snapshot, 'machines' | 'quorum' | 'links'> & Parti
 
 export const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
 
-/** `unlisted` members of the Raft group are no machine of the snapshot. */
+/** Returns which managers are in contact. `unlisted` counts the Raft members that the snapshot has no machine for. */
 export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityInput, unlisted = 0): Reachability {
   // While no manager runs there is no member list, but stopped managers still know their role.
   const total = quorum?.members.length ?? machines.filter(({ role }) => role === 'manager').length + unlisted;
@@ -37,7 +37,8 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
     .filter(({ isLeader, raft }) => isLeader && (raft?.role ?? 'leader') === 'leader')
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const leader = leaders.find((manager) => groupOf(manager).length >= needed);
-  // Between managers that are each alone, the one with its cable out or its port closed is missing, or else the one that is marked Down, has more cut links, or has committed less.
+  // Among managers that are each alone, the missing one is the one that is disconnected or has its port closed, or else
+  // the one that is marked Down, has more cut links, or has committed less.
   const isOpen = (manager: MachineView): number => Number(manager.cable && !dropsRaft(manager));
   const cuts = ({ name }: MachineView): number =>
     links ? (cutsOf(links).get(name)?.size ?? 0) + (deadLinksOf(links).get(name)?.size ?? 0) : 0;
@@ -72,7 +73,7 @@ export function electedManager({ group, hasQuorum, leader }: Reachability): stri
     : undefined;
 }
 
-/** Each manager dials the others, for replies too, so one that drops its port takes no part in Raft. */
+/** Returns true if the managers' port is closed. Replies use new connections too, so it then takes no part in Raft. */
 export const dropsRaft = ({ closedPorts }: { closedPorts: readonly ClosedPort[] }): boolean =>
   closedPorts.some(({ port, protocol }) => port === MANAGER_PORT && protocol === 'tcp');
 
@@ -87,7 +88,7 @@ export interface RaftBlock {
   to: string;
 }
 
-/** Looks at both directions, because each manager dials the other. */
+/** Returns what blocks Raft between two managers in either direction, because each dials the other. */
 export const raftBlockOf = (a: MachineView, b: MachineView, links: ReachabilityInput['links']): RaftBlock | null =>
   blockTowards(a, b, links) ?? blockTowards(b, a, links);
 
@@ -104,7 +105,7 @@ export function blockTowards(
   return links && deadLinksOf(links).get(from)?.has(to) ? { by: 'loss', from, to } : null;
 }
 
-/** Returns null for a node that can talk to the managers. Without a quorum, no side of a partition counts as cut off. */
+/** Returns why a node cannot talk to the managers, or null. Without a quorum, no side of a partition is cut off. */
 export function outageOf(
   machine: MachineView,
   reachability: Reachability,
@@ -146,7 +147,7 @@ export function runningContainers({ machines }: Pick<Snapshot, 'machines'>): num
   return count;
 }
 
-/** Adds the standalone containers on the swarm's hosts. */
+/** Counts the running task containers and the standalone containers on the swarm's hosts. */
 export function allRunningContainers({ machines }: Pick<Snapshot, 'machines'>): number {
   let count = runningContainers({ machines });
   for (const { power, nodeId, containers } of machines)

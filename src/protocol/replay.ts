@@ -21,8 +21,8 @@ export const FAILING_JOINS_VERSION = 13;
 export const LASTING_CONNECTIONS_VERSION = 14;
 
 /**
- * The random decisions of a run, by topic and subject, each in the order in which they fell. A number is a position in the random
- * stream that the topic names; a string is a host name.
+ * The random decisions of a run, by topic and subject, each in the order in which they fell. A number is a position in
+ * the random stream that the topic names; a string is a host name.
  */
 export type Decisions = Record<string, Record<string, (number | string)[]>>;
 
@@ -49,7 +49,7 @@ export interface Outcome {
   rejected: number[];
 }
 
-/** One way in which an opened item differs from what was saved. `saved` or `now` is null where the object does not exist. */
+/** One way in which a replay differs from what was saved. `saved` or `now` is null where the object does not exist. */
 export type ReplayDifference = { branch?: number } & (
   | { code: 'leader'; saved: string | null; now: string | null }
   | { code: 'node' | 'service' | 'task'; name: string; saved: string | null; now: string | null }
@@ -57,7 +57,7 @@ export type ReplayDifference = { branch?: number } & (
   | { code: 'time'; saved: Micros; now: Micros }
   /** Ids, task history or rows beyond the summary's size limit differ. */
   | { code: 'details' }
-  /** A request or fault that once worked has failed. `input` is `POST /services/create` or `power-off node1`; `message` is the daemon's. */
+  /** An `input` that once worked, such as `POST /services/create` or `power-off node1`, has failed with `message`. */
   | { code: 'input-failed'; at: Micros; input: string; message: string }
 );
 
@@ -79,13 +79,13 @@ export interface ReplayProgress {
   time?: { played: Micros; total: Micros };
 }
 
-/** Decisions logged per topic. Later ones are not steered. */
+/** The most decisions that are logged per topic. A replay does not impose later ones. */
 export const MAX_DECISIONS = 2000;
 
-/** Steering has to draw its way to a position, so positions are bounded. */
+/** Bounds a position in a random stream, because a replay has to draw numbers until it gets there. */
 export const MAX_DRAW_POSITION = 1_000_000;
 
-/** Something that a request can refer to by id. The `id` of a token is the whole join token, and its name is the role. */
+/** An object that a request can refer to by id. A token's `id` is the whole join token, and its name is the role. */
 export interface DirectoryEntry {
   kind: 'cluster' | 'token' | 'node' | 'service' | 'task' | 'network' | 'secret' | 'config' | 'container';
   id: string;

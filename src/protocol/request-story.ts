@@ -1,10 +1,13 @@
-/** A request that is followed: the exchanges that it led to, and the steps in which they are told. */
+/**
+ * The data for following one request through the cluster as an animation (its story): the exchanges that it led to, and
+ * the steps in which they are shown.
+ */
 import type { HopEnd, RequestHop } from './connection-view.ts';
 import type { Micros, ObjectRef } from './events.ts';
 import type { CallFailure, TlsHello } from './network-call.ts';
 import type { Encapsulation, FlowView, Hop, PacketHeader } from './network-view.ts';
 
-/** The first request on a flow from `sentAt` on. A lookup by itself has the flow `LOOKUP_FLOW`. */
+/** Identifies the first request on a connection (`flow`) from `sentAt` on. A DNS lookup alone has `LOOKUP_FLOW`. */
 export interface RequestRef {
   readonly flow: number;
   readonly sentAt: Micros;
@@ -14,7 +17,7 @@ export interface RequestRef {
 
 export const LOOKUP_FLOW = 0;
 
-/** Two requests in a row may be a redirect, or a page and its script. */
+/** This many requests in a row count as a loop. Two may be a redirect, or a page and its script. */
 export const LOOP_FROM = 3;
 /** Requests with a longer pause between them are no loop. */
 export const LOOP_GAP: Micros = 2_500_000;
@@ -42,7 +45,7 @@ export interface TypedRequest {
   readonly relay?: readonly HopEnd[];
   /** It used an open connection, whose task a load balancer had picked for an earlier request. */
   readonly skipsBalancer?: true;
-  /** This request and the like ones just before it. `answers` counts by the container that answered, even behind a proxy. */
+  /** This request and similar ones just before it. `answers` counts by the answering container, even behind a proxy. */
   readonly run: {
     readonly since: Micros;
     readonly count: number;
@@ -68,6 +71,7 @@ export interface Party {
   readonly service: string | null;
 }
 
+/** A point on a packet's path. */
 export type Place =
   | Party
   /** `client` is a browser outside the cluster. */
@@ -76,13 +80,13 @@ export type Place =
   | { readonly is: 'node' | 'balancer'; readonly machine: string }
   | { readonly is: 'port'; readonly machine: string; readonly port: number };
 
-/** Several things happen in one microsecond, so `order` counts them. */
+/** A point in time. Several things can happen in one microsecond, so `order` counts them. */
 export interface Instant {
   readonly at: Micros;
   readonly order: number;
 }
 
-/** One question and its answer. */
+/** One request and its response. */
 export interface Exchange {
   readonly kind: RequestHop['kind'] | 'lookup';
   /** The index of the exchange whose message led to this one. */
@@ -108,7 +112,7 @@ export interface Exchange {
   readonly began: Instant;
   /** When the server's program got the question. */
   readonly delivered: Instant | null;
-  /** Its time in the queue of a server with a CPU cost, and on the CPU. Unless `isDone`, the caller gave up meanwhile. */
+  /** Its time in the server's queue and on the CPU, if it has a cost. Unless `isDone`, the caller gave up meanwhile. */
   readonly cpu?: { readonly waited: Micros; readonly computed: Micros; readonly isDone: boolean };
   /** Null if it is unanswered so far. Without a `failure`, it was answered. */
   readonly ended:
@@ -127,7 +131,7 @@ export interface Exchange {
  */
 export type StepKind = 'enter' | 'lookup' | 'balance' | 'send' | 'reply' | 'handover' | 'poll' | 'drop' | 'recap';
 
-/** Its instant is that of its end. */
+/** One step of the animation. Its `Instant` is the time at which it ends. */
 export interface RequestStep extends Instant {
   readonly kind: StepKind;
   /** An index into the story's exchanges. */
@@ -159,7 +163,7 @@ export interface RequestStory {
   readonly exchanges: readonly Exchange[];
   /** In the order in which they happened. */
   readonly steps: readonly RequestStep[];
-  /** The request led to more exchanges than are told. */
+  /** The request led to more exchanges than are shown. */
   readonly isCut: boolean;
 }
 
@@ -179,9 +183,9 @@ export const stepIndexAt = ({ steps }: RequestStory, ms: number): number =>
 
 export const lengthMs = ({ steps }: RequestStory): number => steps.at(-1)!.endMs;
 
-/** Previous and Next stop where the packet rests in the middle of its way. */
+/** Returns the time of the animation at which Previous and Next pause: halfway along the step's path. */
 export const stopOf = ({ kind, startMs, endMs }: RequestStep): number =>
   kind === 'recap' ? endMs : (startMs + endMs) / 2;
 
-/** The story's clock follows the chosen speed only as far as it stays readable. */
+/** Returns the animation's speed, which follows the chosen speed only as far as it stays readable. */
 export const storyRate = (speed: number): number => Math.min(2, Math.max(0.25, speed));

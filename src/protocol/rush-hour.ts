@@ -1,6 +1,6 @@
 import type { WebRoute } from './web-route.ts';
 
-/** Marks the background clients' rate as a rush hour's. It is recorded so that a replay can end it too. */
+/** A rush hour is a burst of client traffic that overloads one service. It is recorded, so a replay can end it too. */
 export interface RushHour {
   /** The name of the service that it is meant to overload. */
   readonly service: string;

@@ -1,7 +1,7 @@
-/** The worker reports on the commands of a lab sheet with these types. */
+/** The worker's results for the commands of a lab sheet, which is an imported Markdown tutorial (`course/sheets`). */
 import type { CommandFact } from './command-report.ts';
 
-/** These are named in a command, and another name can take their place. */
+/** The kinds of missing dependency that a command names, and that the user can replace by another name. */
 export const NAME_KINDS = ['address', 'variable', 'node', 'service', 'container', 'network', 'stack'] as const;
 export const LACK_KINDS = [
   ...NAME_KINDS,
@@ -33,7 +33,7 @@ export const LACK_KINDS = [
   'containers',
 ] as const;
 
-/** Names the missing thing that made a command fail. */
+/** The missing dependency that made a command fail. The comments in `LACK_KINDS` say what `name` is. */
 export interface Lack {
   kind: (typeof LACK_KINDS)[number];
   name: string;
@@ -54,7 +54,7 @@ export interface PartVerdict {
   cause?: string;
 }
 
-/** The traces of the last command that was typed for a sheet. */
+/** The output and the shell's state after the last command that was typed for a sheet. */
 export interface CommandTrace {
   /** Its output, without blank lines. */
   lines: string[];

@@ -70,7 +70,7 @@ export interface RaftView extends RaftLogView {
   leader: string | null;
   /** Host name of `leader`, which stays known after that host has stopped. */
   leaderMachine?: string;
-  /** Follower or candidate: when the running election timer began, and how long it runs in all (fixed part + random part). */
+  /** Follower or candidate: when the election timer began, and its whole duration (fixed part + random part). */
   electionTimerStarted: Micros;
   electionTimeout: Micros;
   /** Fixed part of `electionTimeout`. */
@@ -150,7 +150,7 @@ export interface MachineView {
   /** The agent's session with a manager (host name), or null. */
   sessionWith: string | null;
   containers: ContainerView[];
-  /** The desired states that have reached its agent, by task id. Tasks that run and should run are left out. Absent: none. */
+  /** The desired states that its agent knows, by task id, except for tasks that run and should. Absent: none. */
   desiredStates?: Readonly<Record<string, TaskStateName>>;
   /** The volumes on this machine's disk. A volume of the same name on another machine is separate. */
   volumes?: readonly VolumeView[];
@@ -254,7 +254,7 @@ export interface VolumeView {
   empty: boolean;
   /** Absent if it is empty. */
   contents?: VolumeContents;
-  /** Set if its options mount something. The files of `bind` and `nfs` outlive the volume, and all nodes share those of `nfs`. */
+  /** Set if its options mount something. The files of `bind` and `nfs` outlive it, and all nodes share `nfs`. */
   mounts?: 'bind' | 'nfs' | 'tmpfs' | 'other';
   /** Set if all nodes see the same files: by NFS or another file server, a plugin, or a shared folder. */
   shared?: true;
@@ -301,7 +301,7 @@ export interface ServiceView {
   labels?: Readonly<Record<string, string>>;
   /** The stack that it was deployed with, if any. */
   stack?: string;
-  /** Tasks wanted, and tasks that the managers rely on. `docker service ls` also counts those that are stopping or on a Down node. */
+  /** Desired tasks, and those that the managers rely on. `docker service ls` also counts stopping and Down ones. */
   desired: number;
   running: number;
   /**
@@ -313,7 +313,7 @@ export interface ServiceView {
   jobIteration?: number;
   /** Jobs: tasks that have completed, of `desired` in all. */
   completed?: number;
-  /** Jobs: tasks that exist and do not run yet. `--max-concurrent` keeps this below the number that is left. Absent: none. */
+  /** Jobs: tasks that exist and do not run yet, which `--max-concurrent` limits. Absent: none. */
   starting?: number;
   /** Slots whose task has ended and is not started again, because the restart policy allows no more. Absent: none. */
   left?: number;
@@ -332,7 +332,7 @@ export interface ServiceView {
     /** On a watched swarm: it is a writable named volume, for which the spec names no shared storage. */
     readonly mayHoldLocalData?: true;
   }[];
-  /** The data folder of a database that nothing tells to replicate. Absent for a single task, and on a watched swarm. */
+  /** The data folder of a database without replication. Absent for a single task, and on a watched swarm. */
   unreplicatedData?: string;
   /** The names of the secrets in its spec. Absent: none, or a watched swarm. */
   secrets?: readonly string[];
@@ -352,7 +352,7 @@ export interface ServiceView {
   /** Its restart policy allows no restart, or only some. Absent if a failed task is always replaced. */
   restarts?: 'never' | 'limited';
   updateStatus: { state: string; message: string } | null;
-  /** Its place among the page's hues, from 0. It follows from the name unless that hue is taken, and no two services share one. */
+  /** The index of its colour. It follows from the name unless that hue is taken, and no two services share one. */
   hueIndex: number;
 }
 
@@ -417,7 +417,7 @@ export interface TaskView {
   reservations?: ResourcesView;
   /** The ports that its node reported as published in host mode. They stay after it has ended. Absent: none. */
   hostPorts?: readonly HostPortView[];
-  /** While it runs: its secrets' names, and the templates in its host name, variables and mounts. Absent: none, or a watched swarm. */
+  /** While it runs: its secrets' names, and the templates in its spec. Absent: none, or a watched swarm. */
   secrets?: readonly string[];
   templates?: readonly { readonly text: string; readonly value: string }[];
 }
@@ -441,9 +441,10 @@ export interface MessageView {
   departs: Micros;
   arrives: Micros;
   /**
-   * Shapes on the stage go by this: `raft.vote-request`, `raft.vote-reply`, `raft.heartbeat`, `raft.heartbeat-reply`,
-   * `raft.append`, `raft.append-reply`, `raft.snapshot`, `raft.timeout-now`, `raft.forward`, `dispatcher.session`, `dispatcher.heartbeat`,
-   * `dispatcher.assignments`, `dispatcher.status`, `control.request`, `control.reply`, `ca.request`, `ca.reply`, ...
+   * The type of the message, which decides its shape: `raft.vote-request`, `raft.vote-reply`, `raft.heartbeat`,
+   * `raft.heartbeat-reply`, `raft.append`, `raft.append-reply`, `raft.snapshot`, `raft.timeout-now`, `raft.forward`,
+   * `dispatcher.session`, `dispatcher.heartbeat`, `dispatcher.assignments`, `dispatcher.status`, `control.request`,
+   * `control.reply`, `ca.request`, `ca.reply`, ...
    */
   kind: string;
   /** Raft messages: term. */
@@ -500,7 +501,7 @@ export interface LinkView {
 /** The quality of a link without faults: a switched local network. */
 export const defaultLink = { cut: false, clogged: false, delayMs: 0.2, jitterMs: 0.2, loss: 0 } as const;
 
-/** Quorum, in words and numbers. */
+/** The Raft group's members, leader and term, as one manager sees them. */
 export interface QuorumView {
   /** `raftId` tells a member from a later manager on the same host. Absent for a watched swarm. */
   members: { machine: string; reachable: boolean; leader: boolean; raftId?: string }[];
@@ -534,7 +535,10 @@ export interface ClusterView {
   joinTokens?: { readonly worker: string; readonly manager: string };
   /** Digest of the root certificate, as join tokens have it. */
   rootDigest: string;
-  /** During a root rotation, how many of the nodes still lack a certificate from the new root, their ids, and those of them that are Down. Null otherwise. */
+  /**
+   * During a root rotation, how many of the nodes still lack a certificate from the new root, their ids, and those of
+   * them that are Down. Null otherwise.
+   */
   rootRotation: { left: number; nodes: number; waiting?: readonly string[]; down: readonly string[] } | null;
   /** The names of the stored secrets. Absent: none. */
   secrets?: readonly string[];
@@ -555,9 +559,9 @@ export interface Snapshot {
   nodes: NodeView[];
   services: ServiceView[];
   tasks: TaskView[];
-  /** Those on their way, and for a second those that are lost. */
+  /** The messages in flight, and for a second those that are lost. */
   messages: MessageView[];
-  /** The messages and decisions that are shown with a label at this moment; the same object while none has changed. Absent: none. */
+  /** The messages and decisions that have a label now; the same object while none has changed. Absent: none. */
   highlights?: readonly Highlight[];
   /** A sample of the messages and requests that have just ended, in no particular order. Only a page gets them. */
   recentMessages?: MessageView[];
@@ -585,7 +589,7 @@ export interface Snapshot {
   taskLoads?: readonly TaskLoad[];
   /** The invariants, checked on this snapshot; the same object while no result has changed. Added by the worker. */
   checks?: readonly CheckView[];
-  /** The story at this time, if there is one. Added by the worker, or by the watcher of a real swarm. */
+  /** The narration of the latest action, if there is one. Added by the worker, or by the watcher of a real swarm. */
   story?: StoryView | null;
   /** Added by the worker. Absent or null: the user has not acted yet, or a real swarm is watched. */
   lastAction?: LastAction | null;
@@ -595,9 +599,9 @@ export interface Snapshot {
   typedRequest?: TypedRequest | null;
   /** The current findings, most important first. Added together with `story`. */
   findings?: readonly Finding[];
-  /** How the cluster differs from the one before the latest actions, and why. Added together with `findings`. Absent: none. */
+  /** How and why the latest actions have changed the cluster. Added together with `findings`. Absent: none. */
   surprises?: readonly Surprise[];
-  /** The connections that have failed only because their target was starting. Added together with `findings`. Absent: none. */
+  /** The connections that failed only because their target was starting. Added with `findings`. Absent: none. */
   earlyCalls?: readonly EarlyCall[];
   /** The reports of `docker` commands; the same object while nothing in it has changed. Absent for a watched swarm. */
   commands?: CommandsView;

@@ -1,6 +1,7 @@
 /**
- * A story says how findings with one cause began and ended, such as a leader's failure and everything that follows from it. It
- * crosses to the page as codes and figures; the page supplies the words.
+ * A story is the narration of one cause and its effects, such as a leader's failure and everything that follows from
+ * it. It passes through steps and ends with a recap. The page gets it as codes and parameters, and supplies the text.
+ * Stories that overlap form a joint story, of which each is a part.
  */
 import type { NodeChanges, SpecChanges, SwarmPayloads } from './event-payloads.ts';
 import type { EventId, Micros } from './events.ts';
@@ -81,7 +82,7 @@ export type TaskHosts = string[];
 /** How a new task of an update ended, if Docker's error does not tell. */
 export type QuietEnd = 'killed' | 'unhealthy' | 'finished' | 'disk-full' | 'evicted' | 'drained' | 'down';
 
-/** Tasks that will not run without help. `task` and `error` belong to the first of them; `error` is Docker's own text. */
+/** Tasks that will not run without help. `task` and Docker's `error` belong to the first of them. */
 export interface TaskProblem {
   reason: 'unschedulable' | 'failing' | 'unallocated' | 'not-restarted';
   task: string;
@@ -111,7 +112,7 @@ export interface ReturnedNode {
 export type Hindrance =
   { is: 'slow-disk' | 'firewall'; node: string } | { is: 'bad-link' | 'cut-link'; from: string; to: string };
 
-/** Why `leader` gave up its office. `rival` had started an election in the higher term. */
+/** Why `leader` stepped down. `rival` had started an election in the higher term. */
 export type StepDown = { leader: string; hindrance?: Hindrance } & (
   | { is: 'no-majority' | 'demoted' | 'disk-full' }
   | { is: 'higher-term'; rival: string }
@@ -119,7 +120,7 @@ export type StepDown = { leader: string; hindrance?: Hindrance } & (
 
 /** The situation that the caption describes. A step has one phase or a few. Durations are virtual seconds. */
 export type StoryPhase =
-  /** `outage` is the worst node's, and all nodes' if `isAlike`. `leader` is the one that reaches a majority now, if any. */
+  /** `outage` is the worst node's, and all nodes' if `isAlike`. `leader` is the one with a majority now, if any. */
   | {
       is: 'failed';
       nodes: string[];
@@ -146,11 +147,14 @@ export type StoryPhase =
   | { is: 'timers'; first: string; seconds: number; missLeader: boolean }
   /** `isHandover`: the leader asked the candidate to take over. */
   | { is: 'election'; candidates: string[]; term: number; votes: number; needed: number; isHandover: boolean }
-  /** No candidate has a majority. The answers of the `awaited` managers could still give one; without any, the vote is split, or the only candidate's log is `behind`. */
+  /**
+   * No candidate has a majority. The answers of the `awaited` managers could still give one; without any, the vote is
+   * split, or the only candidate's log is `behind`.
+   */
   | { is: 'split-vote'; term: number; needed: number; seconds: number; awaited: string[]; behind?: string }
   | { is: 'majority'; leader: string; term: number; votes: number; total: number }
   | { is: 'unknown-nodes'; leader: string; isForced?: true; isOver?: true }
-  /** `running` containers really run, while the managers count `counted`. `seconds` is null until the leader has a deadline. */
+  /** `running` containers run; the managers count `counted`. `seconds` is null until the leader has a deadline. */
   | {
       is: 'heartbeats';
       node: string;
@@ -177,9 +181,9 @@ export type StoryPhase =
       isHeldUp?: true;
     }
   /**
-   * `isDelayed`: the new tasks wait for the restart delay. `awaitsStop`: after a drain or in an update, they wait only for the old ones to stop.
-   * `rejoined`: a host that gets a task, and whose old entry had one of those that are replaced.
-   * `placed`, also of `scheduled`: `placements` together with the story's tasks that run already, if any do.
+   * `isDelayed`: the new tasks wait for the restart delay. `awaitsStop`: after a drain or in an update, they wait only
+   * for the old ones to stop. `rejoined`: a host that gets a task, and whose old entry had one of those that are
+   * replaced. `placed`, also of `scheduled`: `placements` together with the story's tasks that run already, if any do.
    * `isPartial`, also of `scheduled`: no node suits another of the story's tasks.
    */
   | {
@@ -195,7 +199,7 @@ export type StoryPhase =
   | { is: 'draining'; node: string; tasks: string[]; delayed?: string[] }
   | { is: 'quorum-lost'; nodes: string[]; quorum: QuorumFigures }
   | { is: 'stepping-down'; leader: string }
-  /** `steppedDown` has given up its office for the lack of a majority. */
+  /** `steppedDown` is the leader that has stepped down for lack of a majority. */
   | { is: 'no-leader'; quorum: QuorumFigures; locked?: string[]; steppedDown?: string }
   | { is: 'changes-refused' }
   | { is: 'still-serving'; containers: number }
@@ -213,7 +217,10 @@ export type StoryPhase =
   | { is: 'recovering'; tasks: string[]; hosts?: TaskHosts; isHeld?: true; isDelayed?: true }
   | { is: 'task-failed'; task: string; node: string; exitCode: number | null }
   | { is: 'restart-delay'; placement: Placement; isDelayed: boolean }
-  /** The containers of these new tasks run, and none has passed its health check yet. With `hasPassed` all have, and the leader has yet to learn of it. */
+  /**
+   * The containers of these new tasks run, and none has passed its health check yet. With `hasPassed` all have, and the
+   * leader has yet to learn of it.
+   */
   | { is: 'checking'; tasks: string[]; hosts?: TaskHosts; hasPassed?: true }
   /** New tasks have only just started, and may still exit. */
   | { is: 'verifying'; tasks: string[]; hosts?: TaskHosts }
@@ -309,7 +316,7 @@ export type StoryOutcome =
     }
   /** `docker swarm init --force-new-cluster` has made one manager the leader. */
   | { is: 'new-cluster'; leader: string }
-  /** `newLeader`: a demoted leader has handed over. `staysEmpty`: the last of the nodes gets none of the running tasks. */
+  /** `newLeader`: a demoted leader has handed over. `staysEmpty`: the last node gets none of the running tasks. */
   | {
       is: 'membership';
       change: Exclude<MemberChange, 'leave'>;
@@ -328,8 +335,10 @@ export type StoryOutcome =
   | { is: 'drain'; node: string; moved: Placement[]; globalTasks: number; problem: TaskProblem | null }
   /** `unfinished` are the nodes on which the task of a global job ended without completing. */
   | { is: 'job'; service: string; completed: number; problem: TaskProblem | null; unfinished?: string[] }
-  /** The spec changed, and no task was replaced. */
-  /** New constraints give a global service tasks on `added` more nodes, and end those on `stopped` others. */
+  /**
+   * The spec changed, and no task was replaced. New constraints give a global service tasks on `added` more nodes, and
+   * end those on `stopped` others.
+   */
   | { is: 'changed'; service: string; changes: SpecChanges; stopped?: number; added?: number; cost?: Micros }
   /** `isFinal`: too few of the missing managers can return. */
   | {
@@ -388,14 +397,17 @@ export type Noticed =
   | { is: 'nothing-yet' | 'nothing' | 'slow' | 'works-again' | 'intact' | 'caught-up' | 'came-back' }
   | { is: 'failing'; visit: NoticedVisit | null; isTotal: boolean }
   | { is: 'failed'; visit: NoticedVisit | null; count: number; seconds: number }
-  /** Only `lost` is all the story's doing. `lost-in-all` may include earlier losses, and `still-lost` has not grown in it. */
+  /** The story caused all of `lost`. `lost-in-all` may include earlier losses, and `still-lost` has not grown. */
   | { is: 'uncounted' | 'missing' | 'lost' | 'lost-in-all' | 'still-lost'; items: string; count: number };
 
 export interface StoryRecap {
   is: 'recap';
   outcome: StoryOutcome;
   seconds: number;
-  /** All client requests that ended during the story, whatever made them fail. Null if there were none, if they were not counted from the start, or if the story is stuck or has lost the quorum. */
+  /**
+   * All client requests that ended during the story, whatever made them fail. Null if there were none, if they were not
+   * counted from the start, or if the story is stuck or has lost the quorum.
+   */
   requests: RequestCount | null;
   endedAt: Micros;
   /** The id of the finding that keeps the story from its last step, if one does. */
@@ -404,7 +416,7 @@ export interface StoryRecap {
   noticed?: Noticed;
 }
 
-/** An outage is the loss of a node. `down` is a loss of unknown cause, and `no-quorum` names a manager that the quorum lacks. */
+/** An outage is the loss of a node, and `down` one of unknown cause. `no-quorum` names a missing manager. */
 export type ActionKind =
   | NodeOutage
   | Exclude<MemberChange, 'leave'>
@@ -431,11 +443,11 @@ export interface StoryAction {
 /** One of the stories that make up a joint story. The fields that it shares with `StoryView` mean the same. */
 export interface StoryPart extends Pick<StoryView, 'trigger' | 'startedAt' | 'steps' | 'nodes'> {
   actions: StoryAction[];
-  /** An `open` part is moving, or waits for a leader or a node. Another story has taken over the tasks of a `superseded` one. */
+  /** `open`: in progress, or waiting for a leader or a node. `superseded`: another story has taken over its tasks. */
   state: 'open' | 'done' | 'stuck' | 'superseded';
-  /** Absent unless it is moving. */
+  /** Absent unless the part is in progress. */
   progress?: Pick<StoryView, 'step' | 'cause'> & { phase: StoryPhase };
-  /** Its step is the one that began last, so the caption and the time bar tell it. */
+  /** Its step is the one that began last, so the caption and the time bar show it. */
   isCurrent?: true;
   /** Only a recap has the outcomes of its parts. A part that is open or stuck has none. */
   outcome?: StoryOutcome;
@@ -458,8 +470,8 @@ export interface StoryView {
   /** The ids of the current findings that belong to this story. */
   findings: string[];
   /**
-   * The stories that overlap this one, including itself, oldest first. Absent unless they concern several nodes, services or tasks.
-   * `findings` covers all of them, and the other fields describe only one.
+   * The stories that overlap this one, including itself, oldest first. Absent unless they concern several nodes,
+   * services or tasks. `findings` covers all of them, and the other fields describe only one.
    */
   parts?: StoryPart[];
 }
@@ -470,7 +482,7 @@ export const beginningOf = (story: StoryView): Micros => (story.parts?.[0] ?? st
 /** Returns the event that began the story's earliest action. */
 export const firstTriggerOf = (story: StoryView): EventId => (story.parts?.[0] ?? story).trigger;
 
-/** Returns the story as one of its parts tells it, or null unless that part is moving. */
+/** Returns the story from the viewpoint of one part, or null unless that part is in progress. */
 export function viewOfPart(
   story: StoryView,
   { trigger, startedAt, steps, nodes, progress }: StoryPart,
@@ -478,7 +490,7 @@ export function viewOfPart(
   return progress ? { ...story, trigger, startedAt, steps, nodes, ...progress } : null;
 }
 
-/** Returns the story as its current step tells it. That differs from the story itself only if it is joint. */
+/** Returns the story from the viewpoint of its current part. A story that is not joint stays as it is. */
 export function currentOf(story: StoryView): StoryView {
   const current = story.parts?.find(({ isCurrent }) => isCurrent);
   return (current && viewOfPart(story, current)) ?? story;
@@ -486,7 +498,7 @@ export function currentOf(story: StoryView): StoryView {
 
 export const isAtDecision = (story: StoryView): boolean => DECISIONS.includes(currentOf(story).phase.is);
 
-/** Returns the nodes, services and tasks that these actions concern. The lost quorum adds none, because it follows from other actions. */
+/** Returns the nodes, services and tasks that these actions concern. A lost quorum only follows from other actions. */
 export const subjectsOf = (actions: readonly StoryAction[]): string[] => [
   ...new Set(actions.filter(({ kind }) => kind !== 'no-quorum').map(({ name }) => name)),
 ];

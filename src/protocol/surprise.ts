@@ -1,6 +1,6 @@
 /**
- * A surprise is a difference between the cluster before an action and the cluster now, together with its cause. It crosses to the
- * page as figures; the page supplies the words. `diagnosis/surprises` has the four comparisons.
+ * A surprise is a difference between the cluster before an action and now, with its cause. The page gets it as data,
+ * and supplies the text. `diagnosis/surprises` has the four comparisons.
  */
 import type { EventId, Micros } from './events.ts';
 import type { MissingData } from './missing-data.ts';
@@ -19,7 +19,7 @@ interface Common {
   readonly finding?: string;
 }
 
-/** Why requests that used to be answered are not. `tasks` is empty if a service has several, or tasks without a number. */
+/** Why requests are no longer answered. `tasks` is empty if a service has several, or tasks without a number. */
 export type RequestsCause =
   /** All tasks of the services are on nodes that have failed or are cut off, or are paused. */
   | { readonly is: 'lost' | 'cut-off' | 'paused'; readonly tasks: readonly string[]; readonly nodes: readonly string[] }
@@ -36,7 +36,9 @@ export type RequestsCause =
 
 export interface RequestsSurprise extends Common {
   readonly is: 'requests';
-  /** `all` requests to the services fail, or `some` do. `uncounted`: they are accepted, but the work behind them has stopped. */
+  /**
+   * `all` or `some` requests to the services fail. `uncounted`: they are accepted, but their processing has stopped.
+   */
   readonly effect: 'all' | 'some' | 'uncounted';
   /** The visits that depend on the services. Empty until one of them keeps failing, and without visitors. */
   readonly visits: readonly NoticedVisit[];
@@ -45,7 +47,7 @@ export interface RequestsSurprise extends Common {
   readonly cause: RequestsCause;
 }
 
-/** `task` is the most telling of those that differ. For a global task, it is the service's name. */
+/** `task` is the most significant of those that differ. For a global task, it is the service's name. */
 export interface DifferentTasksSurprise extends Common {
   readonly is: 'running-tasks';
   /** `twice`: its old copy runs on a node that is Down. `unreplaced`: it has died while the swarm has no leader. */

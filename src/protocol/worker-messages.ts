@@ -1,4 +1,8 @@
-/** The messages between the page and the worker that runs the simulation. */
+/**
+ * The messages between the page and the worker that runs the simulation. Some names on the wire are old: `world` is the
+ * cluster, `start` a scenario, `moment` a time or a saved session, `lens` a view, `look` a seek, `keep` and `kept` the
+ * autosave, and `beside` the other side of a comparison.
+ */
 
 import type { ApiRequest, ApiResponse } from './api.ts';
 import type { AutosaveSummary, SavedBookmark, SavedFile, SavedView } from './autosave.ts';
@@ -52,7 +56,7 @@ export interface TimeState {
   pace: Pace;
   /** The time of the branch's live end while the past is shown. Null otherwise. */
   newest: Micros | null;
-  /** The clock of a followed request's story. While it is set, virtual time stands still, and `playing` is about this clock. */
+  /** The clock of a followed request's animation. While set, virtual time stands still, and `playing` refers to it. */
   storyMs?: number;
 }
 
@@ -83,7 +87,7 @@ export interface ComparedStart {
   commands?: readonly { host: string; command: string }[];
 }
 
-/** The other side of a comparison: another branch, the one in the autosave just opened, or a new scenario for each side. */
+/** The other side of a comparison: another branch, the one in the opened autosave, or a new scenario for each side. */
 export type CompareWith =
   | { autosaved: true }
   | { branch: number }
@@ -118,8 +122,8 @@ interface Calls {
   /** `paused` starts the simulation with time paused. `clients` sends client traffic to published ports. */
   load(call: { start: Start | string; paused?: boolean; clients?: OpeningClients }): { now: Micros };
   /**
-   * `eventCount`: a snapshot with this many events shows the outcome. Here and below, `continues` makes the call part of
-   * the action before it, so that one Undo takes back both.
+   * `eventCount`: a snapshot with this many events shows the outcome. Here and below, `continues` makes the call part
+   * of the action before it, so that one Undo takes back both.
    */
   button(call: { request: ButtonRequest; continues?: boolean }): { result: ButtonResult; eventCount: number };
   /** `timeout` is in virtual seconds. */
@@ -135,7 +139,7 @@ interface Calls {
   'load-stop'(call: { id: number; continues?: boolean }): void;
   /** A question about a file that is open in an editor. The answer is null if the editor has been closed meanwhile. */
   editor(call: { editor: number; question: EditorQuestion }): { answer: EditorAnswer | null };
-  /** With `of`, it is that of an earlier moment of this or another branch, and the playhead stays. */
+  /** Returns the snapshot. `of` asks for an earlier one, of this or another branch, without seeking there. */
   snapshot(call: { of?: Pick<Snapshot, 'now' | 'eventCount'> & { branch?: number } }): { snapshot: Snapshot };
   /** The settings of the shown simulation. */
   inventory(): { inventory: Inventory };
@@ -146,9 +150,9 @@ interface Calls {
   /** Advances until a stop condition holds or is met, for at most `seconds`. */
   'wait-for'(call: { condition: string; seconds: number }): { isMet: boolean };
   step(): { event: TraceEvent | null };
-  /** Pauses at the previous or next stop of the beats, but not beyond `bound`. From the live end, `next` advances time to find one. */
+  /** Pauses at the previous or next stop of a beat, up to `bound`. From the live end, `next` advances time. */
   'step-beat'(call: { direction: 'previous' | 'next'; bound?: Micros }): { at: Micros };
-  /** While paused: lets as much virtual time pass as playing would in `ms`, however long that takes, but not beyond `until`. */
+  /** While paused: advances as far as playing would in `ms`, however long that takes, but not beyond `until`. */
   'play-frame'(call: { ms: number; until?: Micros }): { at: Micros };
   /** Seeks to a target and pauses there. `startsOver` also begins a branch there, without announcing it. */
   look(call: { target: LookTarget; startsOver?: boolean }): { at: Micros };
@@ -162,7 +166,7 @@ interface Calls {
   /** The user's latest request by the moment shown, however old it is. */
   'typed-request'(): { typed: TypedRequest | null };
   branch(call: { id: number }): void;
-  /** Takes back the last action for good, unless it began before the event `floor`. */
+  /** Undoes the last action, unless it began before the event `floor`. */
   undo(call: { floor?: EventId }): { action: UserAction | null };
   /** Puts back what the last Undo has cut off. The action is null if there was nothing to do. */
   redo(): { action: UserAction | null };
@@ -173,7 +177,7 @@ interface Calls {
   'compare-both'(call: { on: boolean }): void;
   /** Replaces the breakpoints (`worker/playback/stop-conditions.ts`). */
   'stop-at'(call: { conditions: string[] }): void;
-  /** With `isWhole`, they go on past the moment that is shown. */
+  /** Lists events. With `isWhole`, they include those after the time that is shown. */
   events(call: { from?: EventId; limit?: number; object?: string; isWhole?: boolean }): { events: TraceEvent[] };
   /** Finds why a task is not on a node and what would bring it there, using copies of the shown simulation. */
   'make-fit'(call: { task: string; machine: string }): { fit: Fit | null };
@@ -218,7 +222,7 @@ interface Calls {
   playtest(call: { run: string; file: string }): { problems: LessonProblem[] | null };
   /** Plays a `SheetDocument` in a cluster of its own, and posts `sheet-verdict`. `cancel-playtest` ends it early. */
   'try-sheet'(call: { run: string; document: object }): { isComplete: boolean };
-  /** Writes a text file, with its folders and a final newline. The path is relative to the directory of the host's terminal. */
+  /** Writes a text file, with its folders and a final newline. The path is relative to the terminal's directory. */
   'save-file'(call: { host: string; path: string; text: string }): { failure: string | null };
   /** Reads a file by the same kind of path. `text` is null if there is none. */
   'read-file'(call: { host: string; path: string }): { text: string | null };
@@ -350,7 +354,7 @@ export type PageMessage =
     }
   /** The page's view state, to be saved with the cluster of this autosave entry and no other. */
   | { type: 'view'; entry: string; view: SavedView }
-  /** The user has chosen this entry's cluster, or has changed something that is saved with it, such as a lesson's step. */
+  /** The user has chosen this entry's cluster, or changed something that is saved with it, such as a lesson's step. */
   | { type: 'acted'; entry: string; isChange: boolean }
   /** While on, changes are made by a lesson or scene, and do not count as the user's work. */
   | { type: 'scripted'; isOn: boolean }
@@ -409,8 +413,8 @@ export type WorkerMessage =
       undo?: UndoState;
     }
   /**
-   * The world's courses, and which one is shown. Of the events that the page knows, those after `keep` belong to another branch;
-   * `events` are this one's (the newest, if there are very many).
+   * The branches of the history, and which one is shown. Of the events that the page knows, those after `keep` belong
+   * to another branch. `events` are this one's (the newest, if there are very many).
    */
   | {
       type: 'branches';
@@ -458,7 +462,7 @@ export type WorkerMessage =
   | { type: 'failure-test-progress'; progress: FailureTestProgress }
   /** The cluster continues in this autosave entry. */
   | { type: 'entry'; id: string }
-  /** This autosave entry has been written. `actedAt` is 0 until the user acts in this tab. With `hasUnsaved`, others are not. */
+  /** This autosave entry is written; with `hasUnsaved`, others are not. `actedAt` is 0 until the user acts here. */
   | { type: 'kept'; id: string; actedAt: number; hasUnsaved: boolean }
   /** Autosave has failed. `isFull`: the browser's storage has no room. A later `kept` means that it works again. */
   | { type: 'kept-failed'; why: string; isFull?: boolean }
@@ -478,6 +482,6 @@ export interface ImportPlan {
   needsName?: true;
   /** The `LoadOrder.web` of its clients. Present if the request `plansClients`, and they have something to call. */
   web?: WebRoute[];
-  /** If the files hold several stacks, or one of several files: each as a value for `ImportRequest.stackFiles`, the likeliest first. */
+  /** If there are several stack files: the choices for `ImportRequest.stackFiles`, the likeliest first. */
   candidates?: string[][];
 }
