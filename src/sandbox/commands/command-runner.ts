@@ -69,7 +69,7 @@ export interface CommandResult extends Omit<RunResult, 'screen'> {
 /** The time that a command gets to clean up after its timeout. Compose waits 10 s for a container to stop. */
 const GRACE_SECONDS = 15;
 
-/** Makes hosts and shells; remembers each host's files. */
+/** Creates hosts and shells, and keeps each host's files. */
 export class CommandRunner {
   readonly driver: WorldDriver;
   readonly clientStart: ClientStart;
@@ -125,7 +125,7 @@ export class CommandRunner {
     return this.#shells.size > 0 || Object.keys(this.changedFiles()).length > 0;
   }
 
-  /** A fault, a rewind or another branch can bring machines that no command here has created. */
+  /** Adds hosts for the machines that a fault, a rewind or another branch has brought, and no command here created. */
   #adoptMachines(): void {
     const { machines } = this.driver.world.snapshot();
     if (machines === this.#adopted) return;
@@ -264,7 +264,9 @@ export class CommandRunner {
     return Object.fromEntries([...changed, ...spare]);
   }
 
-  /** Autosave asks before every acknowledgement, so a disk is compared again only after a change. */
+  /**
+   * Returns a host's disk unless it is fresh. It is cached by revision, as autosave asks before each acknowledgement.
+   */
   #changedDisk(host: string, { revision, data }: MemoryFiles): MemoryFilesData | null {
     const known = this.#savedDisks.get(host);
     if (known?.revision === revision) return known.disk;
@@ -311,7 +313,7 @@ export class CommandRunner {
     };
   }
 
-  /** Returns the same hosts in another simulation, with copies of their files, and optionally of the scripts' shells. */
+  /** Returns the same hosts in another simulation, with copies of their files and, optionally, the scripts' shells. */
   fork(driver: WorldDriver, { keepsShells = false } = {}): CommandRunner {
     const copy = new CommandRunner(driver, [...this.#hosts.values()], {}, structuredClone(this.files()));
     copy.clientStart.isInstant = this.clientStart.isInstant;

@@ -3,8 +3,8 @@ import type { CommandFact } from '../../protocol/command-report.ts';
 import type { NetworkClient } from '../../protocol/network-call.ts';
 
 /**
- * Stands between a shell and the simulation, also on the hosts that the shell logs in to. Each method gets what leads
- * to the live end, and returns what the shell uses instead.
+ * Lets a terminal intercept its shell's access to the simulation, also on the hosts that the shell logs in to. Each
+ * method gets the object that acts on the live simulation, and returns the one that the shell uses instead.
  */
 export interface ShellRoute {
   client(host: string, live: ApiClient): ApiClient;
@@ -14,7 +14,7 @@ export interface ShellRoute {
   report?(fact: CommandFact): void;
 }
 
-/** Adds a taker of facts to a route. Without a route, everything leads to the live end. */
+/** Returns the route with a listener for `CommandFact`s. Without a route, everything goes to the live simulation. */
 export function reportingTo(report: (fact: CommandFact) => void, route?: ShellRoute): ShellRoute {
   return {
     client: (host, live) => route?.client(host, live) ?? live,

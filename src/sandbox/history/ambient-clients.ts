@@ -1,9 +1,11 @@
-/** The client traffic that a scenario with published ports opens with. */
+/** Starts the background traffic of a scenario with published ports, which the code calls the ambient clients. */
 import { ambientOrder, DEFAULT_CLIENT_RATE, type LoadOrder } from '../../protocol/network-call.ts';
 import type { SessionInput } from '../simulation/recording.ts';
 import type { TimeTravel } from './time-travel.ts';
 
-/** Starts the traffic as a recorded input, if any service publishes a port. Visitors, and clients with `web`, wait for one. */
+/**
+ * Starts the traffic as a recorded input, if a service publishes a port. With `visitors` or `web`, it always starts.
+ */
 export function startAmbientClients(
   { branch: { world, recording } }: TimeTravel,
   { timeoutMs, visitors, web }: Partial<Pick<LoadOrder, 'timeoutMs' | 'visitors' | 'web'>>,

@@ -1,6 +1,6 @@
 /**
- * Notes a branch's beats while its time passes. The moments at which it looks follow from the simulation alone, so
- * playing, advancing and opening a link give the same beats.
+ * Records a branch's beats (`protocol/beat.ts`), the spans with one caption each, while its time passes. The times at
+ * which it samples the cluster follow from the simulation alone, so playing, advancing and opening a link agree.
  */
 import { stepSpan } from '../../diagnosis/stories/step-span.ts';
 import type { Told } from '../../diagnosis/tell.ts';
@@ -14,11 +14,11 @@ import { concernsStories, diagnose } from '../simulation/world-diagnosis.ts';
 import { beatStoryOf } from './beat-story.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
-/** A phase can end by time alone, so a moving story is looked at this often. */
+/** A story's phase can end without an event, so the cluster is sampled this often while one is in progress. */
 const PERIOD = { usual: 1_000_000, large: 5_000_000 } as const;
-/** A look costs a snapshot. So after a command or a fault, each kind of event gets this many: fewer in a larger cluster. */
+/** A sample costs a snapshot, so each kind of event gets only this many after an input: fewer in a larger cluster. */
 const LOOKS = { least: 3, most: 60, timesSize: 4000 } as const;
-/** A kind of event that has not occurred for this long is news again. */
+/** A kind of event that has not occurred for this long gets a new budget of samples. */
 const QUIET: Micros = 30_000_000;
 /** Beyond this number, the older half is forgotten. */
 const MAX_BEATS = 4000;
@@ -29,7 +29,7 @@ export class BeatLog implements Observer {
   #beats: readonly Beat[];
   readonly #kinds = new Map<string, { looksLeft: number; seenAt: Micros }>();
 
-  /** `earlier` are the beats of the branch that this one leaves. */
+  /** `earlier` are the beats of the parent branch. */
   constructor(world: World, earlier = NO_BEATS) {
     this.#world = world;
     this.#beats = earlier.filter(({ at }) => at < world.now);
@@ -64,7 +64,7 @@ export class BeatLog implements Observer {
     this.dueAt = this.#note();
   }
 
-  /** Returns when the beat may end without an event. */
+  /** Samples the cluster, and records a beat. Returns the time at which that may end without an event. */
   #note(): Micros {
     const world = this.#world;
     const snapshot = world.snapshot();
@@ -89,7 +89,7 @@ export class BeatLog implements Observer {
       this.#beats = [...(settled.length < MAX_BEATS ? settled : settled.slice(MAX_BEATS / 2)), beat];
   }
 
-  /** A step that another story has cut off, or that is told again after its end, has none. */
+  /** Returns how long the previous step took, or null if another story has cut it off or it is shown a second time. */
   #lastStepDuration(beats: readonly Beat[], { story }: Told): Micros | null {
     const last = beats.at(-1)?.story;
     if (!last || last.trigger !== story?.trigger || last.step === 'takeover') return null;
@@ -99,7 +99,7 @@ export class BeatLog implements Observer {
   }
 }
 
-/** Returns null if the beat before goes on. */
+/** Returns the beat that begins at this time, or null if the previous one goes on. */
 function beatAfter(
   before: Beat | undefined,
   at: Micros,

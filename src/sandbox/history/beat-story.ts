@@ -1,4 +1,4 @@
-/** Reduces a moving story to what a beat keeps of it. */
+/** Reduces a story in progress (`protocol/story.ts`) to the few fields that the time bar stores with each beat. */
 import type { Told } from '../../diagnosis/tell.ts';
 import type { BeatStory, ChapterStep } from '../../protocol/beat.ts';
 import { currentOf, type StoryPart, type StoryView, subjectsOf, viewOfPart } from '../../protocol/story.ts';

@@ -1,4 +1,4 @@
-/** Makes the story of a request from replays of its time. The cluster itself does not change. */
+/** Builds the animation of a past request (a `RequestStory`) by replaying its time. The cluster does not change. */
 import { requestSteps } from '../../diagnosis/requests/request-steps.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { RequestRef, RequestStory } from '../../protocol/request-story.ts';
@@ -8,7 +8,7 @@ import { diagnose } from '../simulation/world-diagnosis.ts';
 
 /** Work through a queue or a poll is awaited for this long after the last answer. */
 const AFTERMATH: Micros = 2_000_000;
-/** Longer than TCP tries to connect. */
+/** The longest time that is replayed. It is longer than TCP tries to connect. */
 const LONGEST: Micros = 150_000_000;
 const SLICE: Micros = 250_000;
 

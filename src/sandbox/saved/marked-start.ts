@@ -10,7 +10,7 @@ import {
 import type { Start } from '../../protocol/start.ts';
 import type { SavedSession } from './saved-session.ts';
 
-/** Returns the scenario with the fields that keep the behaviour of the engine that saved it, or itself if it needs none. */
+/** Returns a session's scenario with the flags that keep the behaviour of the engine version that saved it. */
 export function markedStart({ start, outcome, inputs, branches = [] }: SavedSession): Start {
   const engine = outcome?.engine ?? 1;
   let marked = engine < INFERENCE_VERSION ? { ...start, noInference: true } : start;

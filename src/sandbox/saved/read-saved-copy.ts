@@ -1,4 +1,7 @@
-/** Reads the copy on which a link's followed request ran. It is as untrusted as the rest of the link. */
+/**
+ * A request that is typed while time is paused runs on a copy of the cluster, and a link to its animation stores the
+ * inputs of that copy. This file validates them, because they are as untrusted as the rest of the link.
+ */
 import * as v from 'valibot';
 import type { Micros } from '../../protocol/events.ts';
 import { type RecordedRun, recordedRun } from '../simulation/recorded-run.ts';
@@ -8,7 +11,7 @@ import { inputSchema } from './session-schema.ts';
 
 /** The replay of a copy cannot be cancelled, so it may not last longer than this. A request gives up much earlier. */
 const LONGEST_COPY: Micros = 600_000_000;
-/** A terminal only connects on a copy. */
+/** The kinds of input that a terminal can cause on a copy, where it only opens connections. */
 const KINDS: readonly string[] = ['abandon', 'steer', 'connect', 'disconnect'];
 
 const copySchema = v.object({ inputs: v.pipe(v.array(inputSchema), v.maxLength(MAX_INPUTS)), end: v.number() });

@@ -1,7 +1,7 @@
 /**
- * The schemas of a saved session. They check the fields that a replay relies on, and bound only the numbers that the engine
- * bounds too: no length or duration is a reason to refuse work. Unknown fields are allowed, and the daemon validates request
- * bodies itself. Use them with `v.is`: their output is not the saved value.
+ * The schemas of a saved session. They check the fields that a replay relies on, and bound only the numbers that the
+ * engine bounds too: no length or duration is a reason to refuse work. Unknown fields are allowed, and the daemon
+ * validates request bodies itself. Use them with `v.is`: their output is not the saved value.
  */
 
 import * as v from 'valibot';

@@ -2,7 +2,7 @@ import type { Micros } from '../../protocol/events.ts';
 import { type RecordedInput, Replayer } from './recording.ts';
 import { restoreWorld, type WorldCheckpoint } from './world.ts';
 
-/** A run that can be played again up to its `end`, without touching the original. */
+/** The recorded inputs of a simulation, which can be replayed from a checkpoint up to `end` on a separate copy. */
 export interface RecordedRun {
   readonly end: Micros;
   readonly inputs: readonly RecordedInput[];
