@@ -75,9 +75,9 @@ export interface HostContext {
   network: NetworkClient;
   /** Resolves when a `docker` command may send its first request. Null or absent if it may at once. */
   startClient?(command: string, signal: CancelSignal): Promise<void> | null;
-  /** Tells the terminal a fact about its command. Absent where no terminal takes one. */
+  /** Reports to the terminal that the simulator has faked something. Absent where no terminal listens. */
   report?(fact: CommandFact): void;
-  /** Set by the shell that runs the program. */
+  /** Limits how much work a program does per unit of virtual time. The shell that runs the program sets it. */
   throttle?: { charge(slices: number, now: number): number };
   /** As `uname -m` prints it. Absent means `x86_64`. */
   architecture?(): string | undefined;
@@ -184,5 +184,5 @@ export interface CompletionScope {
   env: ReadonlyMap<string, string>;
 }
 
-/** Completes a command line: the words before the cursor (the last one is being typed). Returns whole candidates for that last word. */
+/** Returns the candidates for the last of `words`, which are those before the cursor. */
 export type Completer = (words: string[], host: HostContext, scope?: CompletionScope) => Promise<string[]>;
