@@ -1,4 +1,7 @@
-/** Lets a copy of the cluster settle, marks its data and finds its routes. Every experiment begins there. */
+/**
+ * Prepares the copy of the cluster that every experiment of the failure test begins from: lets it settle, writes marker
+ * files that reveal lost data, and finds the requests (routes) that work.
+ */
 import { t } from '@lingui/core/macro';
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import { CallError } from '../../protocol/call-error.ts';
@@ -25,19 +28,19 @@ export interface Setting {
 export interface Baseline extends Setting {
   copy(): Trial;
   snapshot: Snapshot;
-  /** Those that are Ready. */
+  /** The nodes that are Ready. */
   nodes: readonly NodeView[];
   /** All services but jobs, by id. */
   subjects: ReadonlyMap<string, Subject>;
   /** The ids of the services that did not start. Only the first experiment judges them. */
   broken: ReadonlySet<string>;
-  /** Those that run as they should. */
+  /** The services that run as they should. */
   services: readonly Subject[];
   /** Every route that was tried. */
   probed: readonly Route[];
-  /** Those that work. */
+  /** The routes that work. */
   routes: readonly Route[];
-  /** Those that the first experiment looks into. */
+  /** The routes that fail or may fail, which the first experiment investigates. */
   suspect: readonly Route[];
   markers: readonly Marker[];
 }
@@ -100,13 +103,15 @@ function dismissVisitors(trial: Trial): void {
   if (load && visitors?.mode === 'visiting') trial.startLoad(ambientOrder(load.perSecond, load.timeout / 1000, false));
 }
 
-/** `check` has no clients but its own, and the page must come to the same results for an imported stack. */
+/** Stops an import's clients. `swarmscope check` has none, and the page must come to the same results. */
 function stopWebClients(trial: Trial): void {
   const load = trial.world.snapshot().network?.loads.find(({ web, running, rushHour }) => web && running && !rushHour);
   if (load) trial.apply({ kind: 'load-stop', id: load.id });
 }
 
-/** Without a health check, a task counts as running before its program listens. The trial waits only if that helps. */
+/**
+ * Finds the routes, waiting if that makes more work. Without a health check, a task runs before its program listens.
+ */
 async function awaitRoutes(trial: Trial, setting: Setting): Promise<Route[]> {
   const { start, criteria } = setting;
   const files = Object.values(start.files ?? {});

@@ -1,4 +1,4 @@
-/** Everything that an experiment has shown, and the means to turn a part of it into a failure. */
+/** The observations of one experiment of the failure test, and the helpers that turn them into explained failures. */
 import { hintFor, preventionOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import { causeOf } from '../../diagnosis/findings/relations.ts';
 import { type Prevention, sentences } from '../../diagnosis/words/findings/words.ts';

@@ -28,9 +28,9 @@ import { type SuppliedVariables, supplyVariables, type VariableSources } from '.
 export interface LoadedStack {
   name: string;
   stack: StackFile;
-  /** Without the overrides. */
+  /** The stack as its files have it, without the overrides. */
   written: StackFile;
-  /** Without their secrets and configs, which have no ids yet. */
+  /** The services' specs, without their secrets and configs, which have no ids yet. */
   specs: ServiceSpec[];
   variables: SuppliedVariables;
   suppliedFiles: Assumption[];
@@ -100,13 +100,13 @@ function loadWith(project: Project, sources: readonly SourceFile[], from: Source
   return { name, stack, written, specs: specsOf(project, name, stack), variables, suppliedFiles, overrides };
 }
 
-/** It has the name of the first stack file, which is blamed if a chosen value is refused. */
+/** Parses the overrides under the name of the first stack file, which is blamed if a chosen value is refused. */
 function overrideSource(project: Project, text: string): SourceFile {
   const name = project.stackFiles[0]!;
   return parseStackFile({ ...project, files: new Map([[name, text]]) }, name);
 }
 
-/** The file at fault is the first one that the loader cannot add to those before it. */
+/** Loads the files, or throws an error that blames the first one that cannot be added to those before it. */
 function loadOrRefuse(project: Project, sources: readonly SourceFile[], context: LoadContext): StackFile {
   const stack = loadStackFiles(sources, context);
   if (stack.ok) return stack.value;

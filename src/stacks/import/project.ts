@@ -1,4 +1,4 @@
-/** Works out from a request which stack is meant: its files, its name, and the text that describes its swarm. */
+/** Works out which stack an import request means: its files, its name, and the text that describes its swarm. */
 import { t } from '@lingui/core/macro';
 import { isYaml } from '../../cli/compose/check-text.ts';
 import { CallError } from '../../protocol/call-error.ts';
@@ -70,7 +70,7 @@ function fromFiles(given: Files, request: ImportRequest): Omit<Project, 'swarm'>
   };
 }
 
-/** The unused variables of `.env` come first, so that an edit wins. */
+/** Adds the files that an earlier import left out. The unused variables of `.env` come first, so that an edit wins. */
 function withSpares(files: Files, spares: Readonly<Record<string, string>>): Files {
   const all = new Map(readGivenFiles(spares));
   for (const [key, text] of files) all.set(key, /(^|\/)\.env$/.test(key) ? (all.get(key) ?? '') + text : text);

@@ -100,7 +100,7 @@ export async function runDeployment(
   return { exit, messages: screen.filter((line) => !WORDS_OF_PROGRESS.test(line)) };
 }
 
-/** A choice for an assumption that is no longer made does no harm, because one choice can make another unnecessary. */
+/** Validates the ids and sizes of the choices. An unused one is allowed, as one choice can make another unnecessary. */
 function checkChoices({ choices = {} }: ImportRequest): void {
   for (const [id, value] of Object.entries(choices)) {
     if (!ASSUMPTION_KINDS.some((kind) => id.startsWith(`${kind}:`)))
@@ -109,7 +109,7 @@ function checkChoices({ choices = {} }: ImportRequest): void {
   }
 }
 
-/** Docker puts the name in front of every other one, so it has to fit their pattern. The deployment checks their length. */
+/** Validates the stack's name, which Docker prefixes to all other names. The deployment checks their length. */
 function checkName({ stackName: name }: ImportRequest): void {
   if (name === undefined || /^[a-z\d]+([-_]+[a-z\d]+)*$/i.test(name)) return;
   throw new CallError(t`"${name}" cannot be a stack's name. Use letters and digits, with - or _ between them.`);

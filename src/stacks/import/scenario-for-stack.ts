@@ -1,4 +1,4 @@
-/** Adds a stack to a scenario: its files, everything that it lacks, and the command that deploys it. */
+/** Adds an imported stack to a scenario: its files, assumed values for whatever it lacks, and its deploy command. */
 
 import { t } from '@lingui/core/macro';
 import type { Assumption, ImportRequest, LeftOut } from '../../protocol/import.ts';
