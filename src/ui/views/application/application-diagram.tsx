@@ -139,7 +139,10 @@ function GroupDiagram(
               {title}
             </StackToggle>
           ) : (
-            title
+            <>
+              <span className="max-w-full flex-none">{title}</span>
+              {layout.isDown && <span className="h-px flex-1 bg-line2 bg-clip-content pl-2" />}
+            </>
           )}
         </h2>
       )}

@@ -1,4 +1,5 @@
 /** Judges a connection by its latest outcomes. */
+import { cached } from '../../../lib/cached.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { EarlyCall } from '../../../protocol/early-call.ts';
@@ -75,12 +76,10 @@ export function isLeftBehind({ from, lastSuccessAt }: ConnectionView, snapshot: 
 const containersByService = new WeakMap<Snapshot, Map<string | null | undefined, ContainerView[]>>();
 
 function containersOf(service: string, snapshot: Snapshot): ContainerView[] {
-  let groups = containersByService.get(snapshot);
-  if (!groups) {
+  const groups = cached(containersByService, snapshot, () => {
     const all = snapshot.machines.flatMap(({ power, containers }) => (power ? containers : []));
-    groups = groupBy(all, ({ taskId }) => taskWithId(snapshot, taskId)?.serviceId);
-    containersByService.set(snapshot, groups);
-  }
+    return groupBy(all, ({ taskId }) => taskWithId(snapshot, taskId)?.serviceId);
+  });
   return groups.get(service) ?? [];
 }
 

@@ -1,4 +1,4 @@
-/** The box of a service or a standalone container: its name, its count and its tasks, with its volumes below it. */
+/** The box of a service or a standalone container: its name, its replica count, its tasks and its volumes. */
 
 import { plural, t } from '@lingui/core/macro';
 import { ArrowRight, Database, FolderOpen, X } from 'lucide-react';
@@ -73,7 +73,7 @@ export function WorkloadBox(props: Props): JSX.Element {
       <div
         data-bare={!body || undefined}
         className="workload-card"
-        style={{ height: boxHeight, ...(highlight?.kind === 'member' && { outline: `3px solid ${highlight.colour}` }) }}
+        style={highlight?.kind === 'member' ? { outline: `3px solid ${highlight.colour}` } : undefined}
       >
         <Tooltip content={[name, ...facts].join(' · ')}>
           <button
@@ -104,8 +104,8 @@ export function WorkloadBox(props: Props): JSX.Element {
           </button>
         </Tooltip>
         {body ? <BoxBody workload={workload} room={body} measure={measure} /> : <TaskQueue tiles={workload.tiles} />}
+        {mounts.length > 0 && !hasInlineVolume && <Volumes workload={workload} width={rect.w} measure={measure} />}
       </div>
-      {mounts.length > 0 && !hasInlineVolume && <Volumes workload={workload} width={rect.w} measure={measure} />}
       {testMark && (
         <span data-test-mark={testMark}>
           <MarkIcon size={10} strokeWidth={4} aria-hidden="true" />
@@ -119,7 +119,7 @@ const markText = (mark: TestMark): string =>
   mark === 'cause' ? t`Fails in the selected experiment` : t`Calls a service that fails in the selected experiment`;
 
 /** The icon and the margins of the volumes' line. */
-const BESIDE_VOLUME = 38;
+const BESIDE_VOLUME = 31;
 
 function Volumes(props: { workload: WorkloadInfo; width: number; measure: Measure }): JSX.Element {
   const { mounts, stack } = props.workload;
@@ -128,7 +128,7 @@ function Volumes(props: { workload: WorkloadInfo; width: number; measure: Measur
   const name = withoutStack({ name: source, stack });
   const Icon = type === 'bind' ? FolderOpen : Database;
   const named = type === 'bind' ? [name] : name ? [t`Volume ${name}`, name] : [t`Anonymous volume`];
-  // A local volume does not follow its task, although it is drawn under the service.
+  // A local volume does not follow its task, although it is drawn in the service's box.
   const node = useCluster(({ snapshot }) => {
     const partings = (snapshot?.findings ?? []).flatMap((one) =>
       one.code === 'volume-left-behind' ? one.figures : [],

@@ -1,6 +1,6 @@
 /**
  * Sorts the boxes of a group into layers. Boxes with the same role and networks form a zone, and the order of the zones keeps
- * networks in one piece and arrows short. Within a zone, a box comes after those that call it. No arrow stays within a layer.
+ * networks in one piece and the callers' arrows short. Within a zone, a box comes after those that call it. No arrow stays within a layer.
  */
 import { groupBy } from '../../../../lib/group-by.ts';
 import type { GraphArrow, GraphBox, GraphGroup } from './types.ts';
@@ -15,7 +15,10 @@ const SPLIT_NETWORK_COST = 1000;
 export function layersOf({ boxes, arrows }: GraphGroup, hasAreas: boolean): Layer[] {
   const drawn = boxes.filter(({ role }) => hasAreas || role !== 'vacancy');
   const zones = [...groupBy(drawn, ({ role, networks }) => `${role} ${hasAreas && networks.toSorted()}`).values()];
-  return ordered(zones, arrows).flatMap((zone, index, all) => layersIn(zone, all[index - 1] ?? [], arrows));
+  // Calls between members appear one by one as traffic flows, and would each be able to reorder the whole diagram.
+  const callers = new Set(boxes.filter(({ role }) => role === 'caller').map(({ id }) => id));
+  const incoming = arrows.filter(({ from }) => callers.has(from));
+  return ordered(zones, incoming).flatMap((zone, index, all) => layersIn(zone, all[index - 1] ?? [], arrows));
 }
 
 /** Moves one zone of members at a time, for as long as that lowers the cost. */

@@ -200,3 +200,25 @@ test('a network without members has an empty area, or else is in the legend only
   expect(large!.boxes.map(({ id }) => id)).toEqual(['web']);
   expect(large!.networks.map(({ network }) => network)).toContain('b');
 });
+
+test("a stack's name stands above its services, and not above their clients", () => {
+  const placed = layOut([votingApp('app')], LAPTOP, false).groups[0]!;
+  const { x, w } = rectOf(placed, 'clients');
+  expect(placed.title!.x).toBeGreaterThan(x + w);
+});
+
+test('a new call between two services does not reorder the networks', () => {
+  const boxes = [
+    member('db', 'b'),
+    member('app', 'a', 'b'),
+    member('proxy', 'a'),
+    member('cron'),
+    member('cache', 'c'),
+  ];
+  const order = (pairs: readonly string[]): string[] =>
+    layOut([group('app', boxes, pairs)], { width: 1900, height: 400 }, false)
+      .groups[0]!.boxes.toSorted((a, b) => a.rect.x - b.rect.x)
+      .map(({ id }) => id);
+  for (const from of boxes)
+    for (const to of boxes) if (from !== to) expect(order([`${from.id}>${to.id}`])).toEqual(order([]));
+});

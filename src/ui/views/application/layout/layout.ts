@@ -15,7 +15,7 @@ import { type Grid, gridOf } from './grid.ts';
 import { layersOf } from './layers.ts';
 import { type MeasuredGrid, measureGrid } from './measure-grid.ts';
 import { LABEL_HEIGHT, MARK_PITCH, SIZES } from './metrics.ts';
-import type { GraphGroup, Layout, PlacedGroup, Style } from './types.ts';
+import { type GraphGroup, type Layout, moved, type PlacedGroup, type Style } from './types.ts';
 
 const ROW_COUNTS = [1, 2, 3, 4, 5, 6, 8, 11, 15, 20, 30, 50];
 const MOST_GROUPS_ACROSS = 3;
@@ -53,7 +53,7 @@ export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boole
     Array.from({ length: isLarge ? 1 : Math.min(groups.length, MOST_GROUPS_ACROSS) }, (_, index) => {
       const width = Math.floor((size.width - index * GROUP_GAP.x) / (index + 1));
       const share = { width, height: size.height / Math.ceil(groups.length / (index + 1)) - GROUP_GAP.y };
-      const chosen = groups.map((group) => bestOf(optionsOf(group, style, share), share));
+      const chosen = groups.map((group) => bestOf(optionsOf(group, style, share, isLarge), share));
       const isTurned = style.isDown !== size.width < LEAST_WIDTH_ACROSS;
       const cost =
         SIZES.indexOf(style.metrics) +
@@ -86,7 +86,7 @@ function gridsOf(group: GraphGroup, hasAreas: boolean): Grid[] {
   });
 }
 
-function optionsOf(group: GraphGroup, style: Style, room: Size): GroupOption[] {
+function optionsOf(group: GraphGroup, style: Style, room: Size, isLarge: boolean): GroupOption[] {
   const legend = style.hasAreas ? [] : Object.values(group.networkWidths).map((width) => MARK_PITCH + width);
   const widths = [group.titleWidth, ...legend].filter((width) => width > 0);
   const sizes = widths.map((width) => ({ width: Math.min(width, room.width), height: LABEL_HEIGHT }));
@@ -94,19 +94,30 @@ function optionsOf(group: GraphGroup, style: Style, room: Size): GroupOption[] {
   return gridsOf(group, style.hasAreas).map((grid) => {
     const measured = measureGrid(group, grid, style, { ...room, height: room.height - header.height });
     const { areas } = measured;
-    const fitsBesideAreas = !style.isDown && areas.length > 0 && areas.every(({ u }) => header.width < u[0]);
-    const top = fitsBesideAreas ? 0 : header.height;
     const splits = areas.length - new Set(areas.map(({ network }) => network)).size;
     const lanes = grid.routes.filter(({ lane }) => lane).length;
     return {
       width: Math.max(header.width, measured.width),
-      height: top + measured.height,
+      height: header.height + measured.height,
       cost: COST.lane * lanes + COST.row * grid.rows + COST.splitNetwork * splits,
       measured,
-      header: header.rects,
-      top,
+      // A title that collapses its group has to stay under the pointer.
+      header: isLarge ? header.rects : alignedHeader(header, measured, style),
+      top: header.height,
     };
   });
+}
+
+/**
+ * Keeps a stack's name from seeming to label the callers. It moves to where the members begin. In a grid that runs
+ * downwards, it takes the whole width instead, and is drawn as a heading with a rule.
+ */
+function alignedHeader({ rects, width }: Size & { rects: Box[] }, measured: MeasuredGrid, { isDown }: Style): Box[] {
+  const spare = Math.max(0, measured.width - width);
+  if (isDown) return rects.length === 1 ? [{ ...rects[0]!, w: width + spare }] : rects;
+  const firstMember = measured.grid.columns.findIndex(([box]) => box!.role !== 'caller');
+  const x = Math.min(spare, measured.columns[firstMember]?.[0] ?? 0);
+  return rects.map((rect) => moved(rect, { x, y: 0 }));
 }
 
 function placeGroup(group: GraphGroup, { measured, header, top }: GroupOption, style: Style, rect: Box): PlacedGroup {

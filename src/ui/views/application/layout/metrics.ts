@@ -7,7 +7,7 @@ export interface Metrics {
   /** A box is at least this wide, and grows if there is room. */
   readonly boxWidth: number;
   readonly boxHeight: number;
-  /** 0: volumes are shown inside the box. */
+  /** A box with volumes is higher by this line. If it is 0, an icon beside the name stands for them. */
   readonly volumeHeight: number;
   /** Between two rows, and between a box and the edge of its innermost area. */
   readonly padding: number;
@@ -15,8 +15,8 @@ export interface Metrics {
 
 /** From the largest to the smallest. */
 export const SIZES: readonly Metrics[] = [
-  { density: 'large', boxWidth: 140, boxHeight: 146, volumeHeight: 28, padding: 14 },
-  { density: 'full', boxWidth: 122, boxHeight: 92, volumeHeight: 28, padding: 12 },
+  { density: 'large', boxWidth: 140, boxHeight: 146, volumeHeight: 18, padding: 14 },
+  { density: 'full', boxWidth: 122, boxHeight: 92, volumeHeight: 18, padding: 12 },
   { density: 'full', boxWidth: 122, boxHeight: 92, volumeHeight: 0, padding: 10 },
   { density: 'compact', boxWidth: 92, boxHeight: 60, volumeHeight: 0, padding: 4 },
   { density: 'tiny', boxWidth: 72, boxHeight: 36, volumeHeight: 0, padding: 4 },

@@ -57,7 +57,6 @@ export interface PlacedArrow {
 export interface PlacedGroup extends Box {
   readonly id: string;
   readonly title: Box | undefined;
-  /** A box's rectangle includes the volume below it. */
   readonly boxes: readonly { readonly id: string; readonly rect: Box }[];
   readonly networks: readonly PlacedNetwork[];
   /** In the order of the graph's arrows. */
