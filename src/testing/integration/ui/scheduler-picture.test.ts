@@ -139,3 +139,10 @@ test('shows the groups of a spread preference', async () => {
   );
   expect(verdicts().map((one) => one?.reasons[0]?.split(':')[0])).toEqual(['dc=a', ...Array(4).fill('without dc')]);
 });
+
+test('shows no decision while a request is followed', async () => {
+  const { snapshot, events, decisions, current } = await play('first-swarm');
+  const followed = { ref: { flow: 1, sentAt: snapshot.now }, exchanges: [], steps: [], isCut: false };
+  expect(current).not.toBeNull();
+  expect(currentDecision({ ...snapshot, followed }, events, decisions)).toBeNull();
+});

@@ -1,56 +1,47 @@
-/** A decision's recorded figures: the eligible nodes in rank order, then those that a filter rejected. */
+/**
+ * The table of one scheduling decision: the eligible nodes in rank order, then those that a filter rejected. The
+ * Scheduler view's details and the inspector both show it.
+ */
 import { plural, t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
-import type { JSX } from 'react';
+import type { JSX, ReactNode } from 'react';
 import type { Criterion } from '../../../diagnosis/facts/decision-figures.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
-import { Button } from '../../components/button.tsx';
-import { useCluster } from '../../state/cluster-store.ts';
 import { NodeName, NodeTable } from './node-table.tsx';
-import { filledText, type Placement, rankText } from './placement.ts';
+import { filledText, type Placement } from './placement.ts';
 
 interface Props {
   placement: Placement;
-  /** Names of the nodes that match the filter. */
-  nodes: ReadonlySet<string>;
+  /** The names of the nodes that match the user's filter. Without them, all nodes are listed. */
+  nodes?: ReadonlySet<string>;
+  /** Draws a node's name, in place of the usual button. */
+  nodeLink?(name: string): ReactNode;
 }
 
-export function DecisionTable({ placement, nodes }: Props): JSX.Element {
-  const { error, event, isPreassigned } = placement;
-  return (
-    <>
-      <div className="flex items-center justify-between gap-2 text-small in-data-compact:text-small/3.5">
-        {error ? <p className="font-mono text-small text-danger">{error}</p> : <p>{rankText(placement)}</p>}
-        <Button
-          size="small"
-          onClick={() => useCluster.getState().select(`event:${event.id}`)}
-        >{t`Show the event`}</Button>
-      </div>
-      {(error || !isPreassigned) && <Figures placement={placement} nodes={nodes} />}
-    </>
-  );
-}
-
-function Figures({ placement, nodes }: Props): JSX.Element {
-  const { ranked, rejected, eligible, filled, chosen, task, service, decidedBy } = placement;
+export function DecisionTable({ placement, nodes, nodeLink }: Props): JSX.Element {
+  const { ranked, rejected, funnel, eligible, filled, chosen, task, service, decidedBy } = placement;
   const titles = { failures: t`Failures`, serviceTasks: t`${service} tasks`, allTasks: t`All tasks` };
   const criteria: Criterion[] = ['serviceTasks', 'allTasks'];
   if (ranked.some(({ failures }) => failures > 0)) criteria.unshift('failures');
   const columns = ranked.length > 0 ? [...criteria.map((one) => titles[one]), t`Assigned`] : [t`Filter`];
   const unlisted = eligible - ranked.length;
   const filters = placement.filters.join(', ');
+  // A large batch records only how many nodes each filter rejected.
+  const counts = rejected.length > 0 ? '' : funnel.map((one) => `${one.filter} (${one.rejected})`).join(', ');
+  const isListed = (node: string): boolean => nodes?.has(node) ?? true;
   const note = sentences(
     unlisted > 0 && plural(unlisted, { one: '# more node is eligible.', other: '# more nodes are eligible.' }),
     filled > 0 && filledText(filled),
-    t`Filters applied: ${filters}. Counts are from just before the decision.`,
+    counts && t`Rejected by: ${counts}.`,
+    filters && t`Filters applied: ${filters}. Counts are from just before the decision.`,
   );
   return (
     <NodeTable columns={columns} note={note}>
       {ranked
-        .filter(({ node }) => nodes.has(node) || node === chosen)
+        .filter(({ node }) => isListed(node) || node === chosen)
         .map((row) => (
           <tr key={row.node} className={row.node === chosen ? 'bg-accent-soft' : undefined}>
-            <NodeName name={row.node} />
+            <NodeName name={row.node}>{nodeLink?.(row.node)}</NodeName>
             {criteria.map((criterion) => (
               <td key={criterion} className={criterion === decidedBy ? 'font-bold' : undefined}>
                 {row[criterion]}
@@ -64,12 +55,12 @@ function Figures({ placement, nodes }: Props): JSX.Element {
           </tr>
         ))}
       {rejected
-        .filter(({ node }) => nodes.has(node))
+        .filter(({ node }) => isListed(node))
         .map(({ node, filter, reason, otherFilters }) => {
           const others = otherFilters.join(', ');
           return (
             <tr key={node}>
-              <NodeName name={node} />
+              <NodeName name={node}>{nodeLink?.(node)}</NodeName>
               <td colSpan={columns.length} className="wrap-anywhere">
                 <b className="text-danger">{filter}:</b> {reason}{' '}
                 {others && <span className="text-t2">{t`It would also have failed: ${others}.`}</span>}

@@ -6,33 +6,36 @@ import { objectProps } from '../canvas/objects/object-props.ts';
 export function NodeTable(props: { columns: readonly string[]; note: string; children: ReactNode }): JSX.Element {
   return (
     <>
-      <table className="sched-table">
+      <table className="w-full text-left text-small [&_:is(th,td)]:px-2">
         <thead>
           <tr>
             {[t`Node`, ...props.columns].map((title) => (
-              <th key={title} scope="col">
+              <th key={title} scope="col" className="font-normal text-t2">
                 {title}
               </th>
             ))}
           </tr>
         </thead>
-        <tbody>{props.children}</tbody>
+        <tbody className="*:border-t *:border-line">{props.children}</tbody>
       </table>
       <p className="border-t border-line px-2 pt-1 text-small/4 text-t2">{props.note}</p>
     </>
   );
 }
 
-export function NodeName({ name }: { name: string }): JSX.Element {
+/** The header of a row. By default it is a button that selects the node. */
+export function NodeName({ name, children }: { name: string; children?: ReactNode }): JSX.Element {
   return (
-    <th scope="row">
-      <button
-        type="button"
-        {...objectProps(`machine:${name}`)}
-        className="h-6 font-semibold whitespace-nowrap hover:underline phone:h-11 phone:min-w-11"
-      >
-        {name}
-      </button>
+    <th scope="row" className="font-semibold whitespace-nowrap">
+      {children ?? (
+        <button
+          type="button"
+          {...objectProps(`machine:${name}`)}
+          className="h-6 hover:underline phone:h-11 phone:min-w-11"
+        >
+          {name}
+        </button>
+      )}
     </th>
   );
 }

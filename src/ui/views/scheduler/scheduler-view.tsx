@@ -6,6 +6,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { useAskedPanels } from '../../state/asked-panels.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
@@ -21,6 +22,7 @@ import { DecisionTable } from './decision-table.tsx';
 import { Explanation, GeneralRule, Heading } from './explanation.tsx';
 import { History } from './history.tsx';
 import { Picture } from './picture.tsx';
+import { type Placement, rankText } from './placement.ts';
 import { ServicePicker } from './service-picker.tsx';
 import { usePacedSnapshot } from './use-paced-snapshot.ts';
 import { useSubject } from './use-subject.ts';
@@ -105,7 +107,7 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
                 className={`@container relative px-5 text-small ${isWide ? 'w-1/2 flex-none overflow-y-auto' : 'pb-2'}`}
               >
                 {placement ? (
-                  <DecisionTable placement={placement} nodes={nodes} />
+                  <DecisionDetails placement={placement} nodes={nodes} />
                 ) : (
                   <GeneralRule snapshot={snapshot} following={following} />
                 )}
@@ -149,6 +151,21 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         </div>
       )}
     </section>
+  );
+}
+
+function DecisionDetails({ placement, nodes }: { placement: Placement; nodes: ReadonlySet<string> }): JSX.Element {
+  const { error, event, isPreassigned } = placement;
+  return (
+    <>
+      <div className="flex items-center justify-between gap-2 text-small in-data-compact:text-small/3.5">
+        {error ? <p className="font-mono text-small text-danger">{error}</p> : <p>{rankText(placement)}</p>}
+        <Button size="small" onClick={() => useCluster.getState().select(`event:${event.id}`)}>
+          {t`Show the event`}
+        </Button>
+      </div>
+      {(error || !isPreassigned) && <DecisionTable placement={placement} nodes={nodes} />}
+    </>
   );
 }
 

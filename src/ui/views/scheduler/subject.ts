@@ -1,6 +1,6 @@
 /**
  * Chooses the decision that the view explains at the playhead. A decision is shown unasked only while it still describes the
- * cluster. Otherwise the view shows the present.
+ * cluster, and no request is followed. Otherwise the view shows the present.
  */
 
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
@@ -69,7 +69,7 @@ export function currentDecision(
   events: readonly TraceEvent[],
   decisions: readonly Decision[],
 ): Decision | null {
-  if (dispatcherOf(snapshot) === null) return null;
+  if (snapshot.followed || dispatcherOf(snapshot) === null) return null;
   const since = snapshot.story ? firstTriggerOf(snapshot.story) : 0;
   const waiting = snapshot.tasks.filter(isWaiting);
   const latest = decisions.at(-1);

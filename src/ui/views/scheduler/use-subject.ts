@@ -58,7 +58,7 @@ export function useSubject(snapshot: Snapshot): Following {
   const selection = useCluster((state) => state.selection);
   const hasInternals = useCapability('internals');
   const asked = useAskedService();
-  const { eventCount, story } = snapshot;
+  const { eventCount, story, followed } = snapshot;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the log is changed in place.
   const [events, all, traced] = useMemo(() => {
     const shown = eventsUpTo(useCluster.getState().events.list, eventCount);
@@ -69,7 +69,7 @@ export function useSubject(snapshot: Snapshot): Following {
   const turn = turnAt(snapshot, own);
   const current = turn?.decision ?? currentDecision(snapshot, events, own);
 
-  const moment = `${history} ${turn?.decision.id} ${turn?.stage}`;
+  const moment = `${history} ${turn?.decision.id} ${turn?.stage} ${followed?.ref.sentAt}`;
   const [choice, setChoice] = useState<Choice | null>(null);
   if (choice && (choice.moment !== moment || (story?.trigger ?? 0) > choice.after)) setChoice(null);
   const [serviceId, setServiceId] = useState(asked);
@@ -84,7 +84,7 @@ export function useSubject(snapshot: Snapshot): Following {
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new selection is a choice.
   useEffect(() => {
     // A selection that was left over from another view does not hide the story.
-    const isLeftOver = selection === firstSelection && story && story.phase.is !== 'recap';
+    const isLeftOver = selection === firstSelection && (followed || (story && story.phase.is !== 'recap'));
     if (selection && !isLeftOver && serviceOf(selection, snapshot, all)) choose(selection);
   }, [selection]);
 
