@@ -27,10 +27,12 @@ interface Props {
   box: Box;
   /** The task that it has picked for the request in the picture. */
   picked: ObjectRef | undefined;
+  /** The request in the picture does not pass it. */
+  isBystander: boolean;
   measure: Measure;
 }
 
-export function Balancer({ balancer, box, picked, measure }: Props): JSX.Element {
+export function Balancer({ balancer, box, picked, isBystander, measure }: Props): JSX.Element {
   const { name: service, machine: node } = balancer;
   const shorten = shortener(useCluster(({ snapshot }) => snapshot?.services) ?? [], 0);
   const rows = useBackends(balancer)
@@ -51,6 +53,8 @@ export function Balancer({ balancer, box, picked, measure }: Props): JSX.Element
   // One backend of many would say nothing, unless it is the request's.
   const shown = part.length === 1 && rows.length > 1 && !picked ? [] : part;
   const rest = rows.length - shown.length;
+  // In narrow cards, the same count in every node would crowd out the request.
+  const isReceded = isBystander && hasTitle && shown.length === 0 && rest > 0;
   const count = plural(rest, { one: 'to # task', other: 'to # tasks' });
   const address = addressText(balancer);
   const title = t`Load balancer`;
@@ -66,6 +70,7 @@ export function Balancer({ balancer, box, picked, measure }: Props): JSX.Element
       data-of={node}
       data-shows={`balancer:${balancer.key}`}
       data-passed={picked && true}
+      data-receded={isReceded || undefined}
       data-titled={hasTitle || undefined}
       className="balancer"
       style={boxStyle(box)}
@@ -78,7 +83,7 @@ export function Balancer({ balancer, box, picked, measure }: Props): JSX.Element
             : owner}
         </p>
       </Tooltip>
-      <ol aria-label={t`Backends in round-robin order`}>
+      <ol aria-label={t`Backends in round-robin order`} className={isReceded ? 'sr-only' : undefined}>
         {shown.map((row) => (
           <BackendChip key={row.task} row={row} label={labelOf(row)} hueIndex={hueIndex} />
         ))}

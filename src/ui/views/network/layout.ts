@@ -97,10 +97,13 @@ function divided(body: Box, rails: number, isSideways: boolean): [tasks: Box, ba
   }
   if (isSideways) {
     const w = Math.min(widthOnSide, Math.floor(body.w * 0.48));
-    const h = body.h >= titled ? titled : Math.min(row, body.h);
+    // A title that only just fits would touch the Kill button above it.
+    const hasTitle = body.h >= titled + 2 * gap;
+    const h = hasTitle ? titled : Math.min(row, body.h);
+    const y = hasTitle ? body.y : body.y + Math.floor((body.h - h) / 2);
     return [
       { ...body, w: body.w - w - gap },
-      { ...body, x: body.x + body.w - w, w, h },
+      { x: body.x + body.w - w, y, w, h },
     ];
   }
   const h = body.h >= titled + gap + 2 * line ? titled : row;

@@ -26,7 +26,7 @@ import { NetworksTable } from './networks-table.tsx';
 import { PacketPicture } from './packet-picture.tsx';
 import { Controls, RequestControls } from './request-controls.tsx';
 import { useNetworkView } from './shown-request.ts';
-import type { Subject } from './subject.ts';
+import { isCaptionBusy, type Subject } from './subject.ts';
 import { useSubject } from './use-subject.ts';
 
 /** From this size on, the second level has space for both the steps and the table of networks. */
@@ -157,7 +157,8 @@ function useNetworkSnapshot(): Snapshot | null {
     useShallow(({ snapshot }) => {
       const { overlays, endpoints, balancers, flows, sample } = snapshot?.network ?? {};
       const { machines, nodes, services, tasks, links, typedRequest, followed } = snapshot ?? {};
-      const cluster = [machines, nodes, services, tasks, links, Boolean(snapshot?.story)];
+      const caption = [Boolean(snapshot?.story), snapshot && isCaptionBusy(snapshot)];
+      const cluster = [machines, nodes, services, tasks, links, ...caption];
       return [...cluster, overlays, endpoints, balancers, flows, sample, typedRequest, followed && snapshot];
     }),
   );

@@ -23,9 +23,9 @@ import { useNetworkColour } from '../canvas/request/network-colour.ts';
 import { openPorts } from '../canvas/request/published-ports.ts';
 import { conditionOn, troubleWord } from '../canvas/task-condition.ts';
 import { useShortNames } from '../canvas/task-names.ts';
+import { useHighlight } from '../parts/highlight.ts';
 import { useTaskStyle } from '../parts/task-style.ts';
 import { gapSentences, membershipSentences } from './gossip-text.ts';
-import { useHighlight } from './highlight.ts';
 import { LoadMeter, rateText } from './load-meter.ts';
 
 const REFRESH_MS = 400;
@@ -33,6 +33,7 @@ const MAX_NODES = 50;
 const MAX_CONTAINERS = 24;
 const MAX_GOSSIP_SENTENCES = 3;
 const LEAST_COLUMNS_WIDTH = 728;
+const OUTLINE = 'outline-t1 data-highlight:outline-2 data-[highlight=hovered]:outline-line2';
 
 const readSnapshot = () => useCluster.getState().snapshot;
 
@@ -46,7 +47,6 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
   const snapshot = useThrottled(useCluster.subscribe, readSnapshot, REFRESH_MS);
   const [meter] = useState(() => new LoadMeter());
   const colorOf = useNetworkColour();
-  const highlight = useHighlight();
   const [scroller, isStacked] = useStacking(new Set(snapshot?.network?.overlays.map(({ name }) => name)).size);
   if (!snapshot?.network) return null;
   const { overlays, endpoints, balancers, loads } = snapshot.network;
@@ -83,13 +83,7 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
               <tr key={machine.name} className="border-t border-line align-top">
                 <th scope="row" className="py-1 pr-4 font-normal">
                   <div className="flex items-center gap-x-2 whitespace-nowrap @max-[1100px]:flex-wrap">
-                    <button
-                      type="button"
-                      {...objectProps(`machine:${machine.name}`)}
-                      className={`h-6 rounded-control text-lens font-bold phone:h-11 ${highlight(`machine:${machine.name}`)}`}
-                    >
-                      {machine.name}
-                    </button>
+                    <NodeButton name={machine.name} />
                     <span className="font-mono text-caption text-t2">{machine.address}</span>
                     {machine.power &&
                       ports.get(machine.name)?.map(({ port, protocol, mode }) => (
@@ -159,6 +153,19 @@ function useStacking(columns: number): [RefObject<HTMLDivElement | null>, boolea
     if (element && !isStacked && element.scrollWidth > element.clientWidth) setTooWide({ columns, width });
   });
   return [scroller, isStacked];
+}
+
+function NodeButton({ name }: { name: string }): JSX.Element {
+  return (
+    <button
+      type="button"
+      {...objectProps(`machine:${name}`)}
+      data-highlight={useHighlight(`machine:${name}`)}
+      className={`h-6 rounded-control text-lens font-bold phone:h-11 ${OUTLINE}`}
+    >
+      {name}
+    </button>
+  );
 }
 
 function NetworkHeading({ overlay, color }: { overlay: OverlayView; color: string }) {
@@ -236,7 +243,6 @@ function Member({ snapshot, network, endpoint, rates }: MemberProps): JSX.Elemen
   const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
   const condition = conditionOn(endpoint.machine, ref, snapshot);
   const hueIndex = serviceWithId(snapshot, endpoint.service)?.hueIndex ?? NO_SERVICE;
-  const highlight = useHighlight();
   const shorten = useShortNames();
   const trouble = troubleWord(condition);
   const rate = rates.get(endpoint.container);
@@ -244,9 +250,10 @@ function Member({ snapshot, network, endpoint, rates }: MemberProps): JSX.Elemen
     <button
       type="button"
       {...objectProps(ref)}
+      data-highlight={useHighlight(ref)}
       data-hint={t`A container, with its address on this network`}
       style={useTaskStyle({ look: condition.look, hueIndex }, 'line')}
-      className={`flex h-6 items-center gap-1.5 px-1.5 text-caption whitespace-nowrap phone:h-11 ${TASK_SURFACE} ${highlight(ref)}`}
+      className={`flex h-6 items-center gap-1.5 px-1.5 text-caption whitespace-nowrap phone:h-11 ${TASK_SURFACE} ${OUTLINE}`}
     >
       <b>{shorten(withoutIds(endpoint.name))}</b>
       <span className="font-mono">{endpoint.interfaces.find((one) => one.network === network)?.address}</span>

@@ -1,15 +1,17 @@
 /** The subject and the picture of the first level, for requests that really ran. */
 import { describe, expect, it } from 'vitest';
+import type { StoryView } from '../../../protocol/story.ts';
 import { NetworkWorld, outside } from '../../../testing/fixtures/network-world.ts';
 import { networkOf } from '../../../testing/fixtures/ui/network.ts';
 import { layoutOf } from '../../../testing/fixtures/ui/overview.ts';
 import { overlaps } from '../../state/geometry.ts';
-import { lengthOf } from '../canvas/geometry.ts';
+import { lengthOf, pointAlong } from '../canvas/geometry.ts';
 import { boxAround, trailOf } from '../canvas/request/story-marks.ts';
 import { stepLine } from '../parts/wiring/step-lines.ts';
 import { callsTo } from './direct-calls.ts';
 import { layoutNetwork } from './layout.ts';
 import { dnsRecords } from './scene.ts';
+import type { Choices } from './subject.ts';
 
 const SPACES = [{}, { width: 760, height: 230 }, { width: 390, height: 460, clients: 'below' as const }];
 
@@ -105,4 +107,28 @@ it('a service without a VIP has DNS records, and the calls to one of them are nu
   const { records } = call(saved);
   expect(records).toHaveLength(2);
   expect(records).not.toContain(saved);
+});
+
+it.each(SPACES)('a path goes around a node that is off, in %j', (space) => {
+  const world = cluster();
+  world.cluster.fault({ kind: 'power-off', machine: 'node2' });
+  const { layout, trail, kinds } = asked(world, outside, 'node1', 8080, space);
+  expect(kinds).toEqual(['1 enter', '2 balance', '3 send']);
+  const { line } = trail[2]!;
+  const points = Array.from({ length: lengthOf(line) }, (_, travelled) => boxAround(pointAlong(line, travelled), 1));
+  expect(points.filter((point) => overlaps(point, layout.cards.get('node2')!.box))).toEqual([]);
+});
+
+it('the background traffic waits while the caption narrates an election, unless the user has picked it', () => {
+  const world = cluster();
+  world.ask(outside, 'node1', 8080);
+  const { network, ...rest } = world.cluster.snapshot();
+  const sourceIn = (phase: string, choices: Partial<Choices> = {}): string => {
+    const story = { phase: { is: phase } } as StoryView;
+    const snapshot = { ...rest, network: { ...network!, flows: [] }, story };
+    return networkOf(snapshot, { sample: world.last, ...choices }).subject.source;
+  };
+  expect([sourceIn('election'), sourceIn('election', { failure: world.last })]).toEqual(['none', 'none']);
+  expect(sourceIn('election', { picked: { id: 'sample', newest: null } })).toBe('background');
+  expect(sourceIn('recap')).toBe('background');
 });

@@ -88,11 +88,12 @@ export function Picture({ snapshot, layout, subject, zoom, canSend }: Props): JS
         <Walls layout={sides} />
       </svg>
       <NetworkNames layout={layout} />
-      {cards.map(
-        ({ node: { name, balancer }, balancer: place }) =>
-          balancer &&
-          place && <Balancer key={name} {...{ balancer, measure }} box={place.box} picked={pickedOn(name)} />,
-      )}
+      {cards.map(({ node: { name, balancer }, balancer: place }) => {
+        if (!balancer || !place) return null;
+        const picked = pickedOn(name);
+        const isBystander = drawn !== null && !picked;
+        return <Balancer key={name} {...{ balancer, picked, isBystander, measure }} box={place.box} />;
+      })}
       {cards.flatMap((card) =>
         card.ports.map((port) => (
           <NetworkPort

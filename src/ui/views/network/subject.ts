@@ -5,6 +5,7 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView, FlowView } from '../../../protocol/network-view.ts';
 import { LOOKUP_FLOW } from '../../../protocol/request-story.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { currentOf } from '../../../protocol/story.ts';
 import type { Followed } from '../../state/followed.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { type PublishedPort, publishedPorts } from '../canvas/request/published-ports.ts';
@@ -104,8 +105,15 @@ function requestOf(snapshot: Snapshot, choices: Choices): Pick<Subject, 'route' 
     (one) => routeOf(snapshot, one).service?.id === askedId,
   );
   const flow = (isStudied || selection?.startsWith('flow:') ? null : failure) ?? traced ?? sample;
-  if (!flow) return { route: null, source: 'none' };
+  const isMuted = !traced && !picked && !isStudied && isCaptionBusy(snapshot);
+  if (!flow || isMuted) return { route: null, source: 'none' };
   return { route: routeOf(snapshot, flow), source: traced ? 'traced' : 'background' };
+}
+
+/** Returns true while the caption narrates something other than requests. Background traffic would compete with it. */
+export function isCaptionBusy({ story }: Snapshot): boolean {
+  const phase = story && currentOf(story).phase.is;
+  return Boolean(phase) && phase !== 'recap' && phase !== 'still-serving';
 }
 
 /** Unless the user asks for it, an old path would suggest that requests still take it. */

@@ -17,7 +17,7 @@ export function useSubject(snapshot: Snapshot, services: readonly ServiceView[],
   const sample = useSample(snapshot, isStudied);
   const failure = useUnreadFailure(shownFlow(snapshot.network, selection, picked) !== null);
   const isFlowing = useCluster((state) => state.snapshot?.network?.loads.some(({ running }) => running));
-  // Without the sidebar that explains it, the background traffic waits while the caption tells of something else.
+  // Without the sidebar that explains it, the background traffic also waits during a story's recap.
   const hasBackground = isStudied || picked !== null || (isFlowing && (hasSidebar || !snapshot.story));
   return subjectOf(snapshot, {
     followed: useShownStep(),

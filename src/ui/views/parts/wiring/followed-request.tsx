@@ -8,6 +8,7 @@ import { type Followed, useFollowed } from '../../../state/followed.ts';
 import type { Box, Point } from '../../../state/geometry.ts';
 import { boxStyle, type Polyline } from '../../canvas/geometry.ts';
 import RequestLayer from '../../canvas/request/request-layer.tsx';
+import { placesOf } from './parties.ts';
 import { boxOf, doorOf, restShare, stepLine } from './step-lines.ts';
 import type { WiredLayout } from './wired-layout.ts';
 import './followed-request.css';
@@ -61,8 +62,8 @@ export default function FollowedRequest({ layout, obstacles, inset = 0, atRest }
 }
 
 /** Returns the boxes of a step's places. Of a node, only the name has to stay in sight. */
-function endsOf(layout: WiredLayout, { sender, receiver, way }: RequestStep): Box[] {
-  return [sender, ...way, receiver ?? sender].flatMap((place) => {
+function endsOf(layout: WiredLayout, step: RequestStep): Box[] {
+  return placesOf(step).flatMap((place) => {
     const box = boxOf(layout, place);
     const card = 'machine' in place && layout.cards.get(place.machine);
     const name = card

@@ -9,7 +9,7 @@ import type { NetworkModel } from '../columns/networks.ts';
 import { containerTile, isTileOf, type ServiceLook, type Tile } from '../tile.ts';
 import type { WiredNode } from './wired-node.ts';
 
-const placesOf = ({ sender, receiver, way }: RequestStep): Place[] => [sender, ...way, receiver ?? sender];
+export const placesOf = ({ sender, receiver, way }: RequestStep): Place[] => [sender, ...way, receiver ?? sender];
 
 export const hostsPassed = (steps: readonly RequestStep[]): Set<string> =>
   new Set(steps.flatMap(placesOf).flatMap((place) => ('machine' in place ? place.machine : [])));

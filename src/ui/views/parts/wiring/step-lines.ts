@@ -19,6 +19,8 @@ const INTERNET = { w: 76, h: 22 } as const;
 const DOOR = { share: 0.04, size: 22 } as const;
 /** From a corner to a line that leaves the box there. */
 const INSET = 8;
+/** A detour runs this far from a card's far edge, where it misses both the ports and the clients' line. */
+const DETOUR = { upright: 13, sideways: 5 } as const;
 
 const cardOf = ({ cards }: WiredLayout, place: Place | undefined): WiredCard | undefined =>
   place && 'machine' in place ? cards.get(place.machine) : undefined;
@@ -70,7 +72,10 @@ export function stepLine(layout: WiredLayout, story: RequestStory, step: Request
     if (!from && way.length > 1) return [];
     const isOnOverlay = network && ![from ?? to, to].some(isOutside) && !isCallerEnd(index - 1) && !isCallerEnd(index);
     if (!from) return (isOnOverlay ? toOverlay(to, network) : wayOut(layout, to)).slice(0, 1);
-    if (isOnOverlay) return joined(toOverlay(from, network, to), toOverlay(to, network));
+    if (isOnOverlay) {
+      const [out, back] = [toOverlay(from, network, to), toOverlay(to, network)];
+      return joined([...out, ...detours(layout, out.at(-1)!, back.at(-1)!)], back);
+    }
     const card = cardOf(layout, from);
     const staysInside = card && card === cardOf(layout, to) && (from.is === 'container' || to.is === 'container');
     const across = staysInside ? layout.tasksEnd + 2 : undefined;
@@ -94,6 +99,29 @@ function wayFromBalancer(layout: WiredLayout, box: Box, arrival: Point, goal?: P
   const inlet = Math.max(x + margin, Math.min(x + w - margin, met.x));
   const along = !goal ? inlet : turned(layout, goal).x < inlet ? x + INSET : x + w - INSET;
   return [y + h, met.y].map((across) => turned(layout, { x: along, y: across }));
+}
+
+/**
+ * Returns the corners by which a packet on a lane avoids the unreachable nodes between `start` and `end`. The lane runs
+ * through every card, so a straight line would seem to pass through those nodes.
+ */
+function detours(layout: WiredLayout, start: Point, end: Point): Polyline {
+  const [from, to] = [turned(layout, start), turned(layout, end)];
+  const [low, high] = [Math.min(from.x, to.x), Math.max(from.x, to.x)];
+  const cards = [...layout.cards.values()].map(({ node, box }) => ({ ...turned(layout, box), node }));
+  const isAvoided = (card: (typeof cards)[number] | undefined): boolean =>
+    card !== undefined && !card.node.isReachable && low < card.x && card.x + card.w < high;
+  const clearance = layout.isSideways ? DETOUR.sideways : DETOUR.upright;
+  const corners = cards.flatMap((card, index) => {
+    const next = cards[index + 1];
+    if (!next || isAvoided(card) === isAvoided(next)) return [];
+    // The line leaves or rejoins the lane in the gap between these two cards.
+    const x = Math.max(low, Math.min(high, (card.x + card.w + next.x) / 2));
+    const onLane = { x, y: from.y };
+    const outside = { x, y: card.y + card.h + clearance };
+    return isAvoided(next) ? [onLane, outside] : [outside, onLane];
+  });
+  return (from.x < to.x ? corners : corners.toReversed()).map((corner) => turned(layout, corner));
 }
 
 /** Joins two ways that end on one line. */
