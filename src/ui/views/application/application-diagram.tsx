@@ -1,6 +1,6 @@
 /**
- * Draws the diagram in the middle of its container, which scrolls if even the smallest layout does not fit. A list of stacks that
- * can be collapsed begins at the top left instead, so that a title stays under the pointer.
+ * Lays out and draws the Application view's diagram, centred in a container that scrolls if even the smallest layout
+ * does not fit. A list of collapsible stacks begins at the top left instead, so that a title stays under the pointer.
  */
 import { type JSX, useCallback, useMemo, useRef } from 'react';
 import { useIsPhone } from '../../state/breakpoints.ts';
@@ -183,7 +183,7 @@ function GroupDiagram(
   );
 }
 
-/** The layer of moving dots. */
+/** Draws the dots that move along the arrows, one for each sampled request. */
 function Traffic({ diagram, layout }: { diagram: Diagram; layout: Layout }): JSX.Element {
   const layer = useRef<HTMLDivElement>(null);
   const keysOf = ({ ports }: Link): string[] => ports.flatMap(({ connection }) => connection?.key ?? []).sort();

@@ -1,4 +1,4 @@
-/** The Application view: services as boxes, networks as areas or marks, and arrows for connections that were seen or inferred. */
+/** The Application view: services as boxes, networks as areas or marks, and seen or inferred calls as arrows. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useMemo, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -27,7 +27,7 @@ const readSnapshot = (): Snapshot | null => useCluster.getState().snapshot;
 
 export default function ApplicationView(): JSX.Element | null {
   const throttled = useThrottled(useCluster.subscribe, readSnapshot, REFRESH_MS);
-  // A step is drawn together with its snapshot, and so is the return from the story.
+  // A followed request is not throttled: each step must be drawn with its own snapshot, as must the return from it.
   const snapshot = useCluster((state) => (isFollowing(state) || throttled?.followed ? state.snapshot : throttled));
   const filter = useFilter((state) => state.text);
   const diagram = useMemo(() => snapshot && diagramOf(withKnownServices(snapshot), filter), [snapshot, filter]);

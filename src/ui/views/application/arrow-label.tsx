@@ -28,7 +28,9 @@ export function ArrowLabel({ arrow, link, step, emphasis }: Props): JSX.Element 
   const [button, setButton] = useState<HTMLElement | null>(null);
   const { headline, detail } = explainLink(link);
   const { status } = worstPort(link);
-  const [hop, number, ports] = [emphasis.trail[step], step + 1, portsText(link)];
+  const hop = emphasis.trail[step];
+  const number = step + 1;
+  const ports = portsText(link);
   const isActive = link === emphasis.active;
   const { x, y } = middleOf(arrow.points);
   const onLine = (w: number): Box => ({ x: x - w / 2, y: y - LABEL_HEIGHT / 2, w, h: LABEL_HEIGHT });

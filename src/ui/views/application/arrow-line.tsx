@@ -1,4 +1,4 @@
-/** The line of an arrow, with its head. */
+/** Draws the line and the head of an arrow between two boxes of the diagram. */
 import type { JSX, ReactNode } from 'react';
 import { lengthOf, type Polyline, pathOf, pointAlong, roundedPathOf, withArrowhead } from '../canvas/geometry.ts';
 import { isInferred, type Link } from './diagram.ts';
@@ -13,7 +13,7 @@ export interface Stroke {
 /** The line ends inside its head, so that a wide line leaves the tip sharp. */
 const INSIDE_HEAD = 6;
 
-/** It lies over the whole group. */
+/** The SVG element that holds a group's arrows. It covers the whole group. */
 export const ArrowLayer = ({ children }: { children: ReactNode }): JSX.Element => (
   <svg aria-hidden="true" className="pointer-events-none absolute size-full overflow-visible">
     {children}

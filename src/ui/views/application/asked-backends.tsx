@@ -1,4 +1,6 @@
-/** The list of backends that a lesson's step asks for. It shows the tasks behind one of the diagram's boxes. */
+/**
+ * Shows a load balancer's backends (the tasks behind a service) below the diagram, if a lesson's step asks for them.
+ */
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useCluster } from '../../state/cluster-store.ts';

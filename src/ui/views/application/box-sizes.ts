@@ -5,18 +5,18 @@ import { withoutStack } from '../canvas/short-names.ts';
 import { SMALL_TYPE, TILE_SIZES } from '../parts/sizes.ts';
 import type { WorkloadInfo } from './workloads.ts';
 
-/** `head` is the height of the name, and `type` its largest size. */
+/** In pixels. `head` is the height of the row with the name, and `type` is the name's largest font size. */
 export const BOX = { head: 28, padding: 5, gap: 4, type: TILE_SIZES.large.type } as const;
 export const ICON_WIDTH = TILE_SIZES.line.icon + BOX.gap;
 /** The space at the two sides of a box's text, together. */
 export const SIDES = 2 * BOX.padding + 4;
-/** This width holds a square and the count of the other tasks. */
+/** The least width for tasks beside the name. It holds one task's square and the count of the others. */
 const LEAST_BESIDE = 80;
 const VOLUME_ICON_WIDTH = SMALL_TYPE + BOX.gap;
 
 export const monoWidth = (text: string): number => Math.ceil(text.length * 0.6 * SMALL_TYPE);
 
-/** Returns the width of a head without its icon. It has room for any count with as many digits, so that a failure moves nothing. */
+/** Returns a head's width without its icon. It fits any count with as many digits, so a failure moves nothing. */
 export function headWidth(workload: WorkloadInfo, type: number, measure: Measure): number {
   const { replicas, mounts } = workload;
   const count = replicas ? measure(`${replicas.desired}/${replicas.desired}`, SMALL_TYPE, 700) + BOX.gap : 0;
@@ -26,8 +26,10 @@ export function headWidth(workload: WorkloadInfo, type: number, measure: Measure
 
 /** Returns the room for a box's tasks: below its head, or else beside it. `head` is the width that the head needs. */
 export function bodyOf(width: number, height: number, head: number): (Box & { isBeside: boolean }) | null {
-  const [{ padding }, line] = [BOX, TILE_SIZES.line.height];
+  const { padding } = BOX;
+  const line = TILE_SIZES.line.height;
   const below = { x: padding, y: BOX.head, w: width - 2 * padding, h: height - BOX.head - padding, isBeside: false };
   const beside = { x: head, y: (height - line) / 2, w: width - head - padding, h: line, isBeside: true };
-  return below.h >= line ? below : beside.y >= padding && beside.w >= LEAST_BESIDE ? beside : null;
+  if (below.h >= line) return below;
+  return beside.y >= padding && beside.w >= LEAST_BESIDE ? beside : null;
 }

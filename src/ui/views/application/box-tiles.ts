@@ -1,4 +1,4 @@
-/** Places a service's tasks in its box, as a node's card does. The box names the service, so a tile names its node if it can. */
+/** Places the tiles of a service's tasks in its box. The box already names the service, so a tile names its node. */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../state/geometry.ts';
 import type { Measure } from '../canvas/geometry.ts';
@@ -7,11 +7,11 @@ import { namedLayouts, type PlacedTile } from '../parts/columns/tiles.ts';
 import { SMALL_TYPE, TILE_SIZES } from '../parts/sizes.ts';
 import type { HostedTile } from './hosted-tiles.ts';
 
-/** Longest first. A task without a node keeps its own name. */
+/** Returns a tile's three possible labels, longest first. A task without a node keeps its own name. */
 const labelsOf = ({ label, host }: HostedTile): string[] =>
   host === null ? [label, label, t`New task`] : [t`${label} on ${host}`, t`on ${host}`, host];
 
-/** A name must not wrap. A word on the state is worth more than the icon, and that more than a longer name. */
+/** Rates a placement: a wrapped name costs most, and a visible state counts more than an icon. */
 const worthOf = (placed: readonly PlacedTile[]): number =>
   placed.reduce((sum, { face }) => sum + (face.state ? 2 : 0) + (face.icon ? 1 : 0) - 4 * face.lines.length, 0);
 

@@ -1,6 +1,7 @@
 /**
- * Builds the content of the Application view from a snapshot: one group per stack, with its boxes and the links between them.
- * No link leaves its group. It is drawn where its target is, and a caller from elsewhere appears there as a reference.
+ * Builds the content of the Application view from a snapshot: one group per stack, with its boxes and the links between
+ * them. No link leaves its group. It is drawn where its target is, and a caller from elsewhere appears there as a
+ * reference.
  */
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
 import type { EarlyCall } from '../../../protocol/early-call.ts';
@@ -29,33 +30,33 @@ export type Box = { readonly id: string } & (
   | { readonly kind: 'clients' }
   /** A name or an address that belongs to no workload. `isExternal`: something else answered there. */
   | { readonly kind: 'address'; readonly host: string; readonly isExternal: boolean }
-  /** Keeps the area of a network without members in the picture. */
+  /** A placeholder that keeps the area of a network without members in the diagram. */
   | { readonly kind: 'vacancy'; readonly network: string }
 );
 
-/** One port of a link. `connection` is null for a published port, or an inferred or followed call, on which no request has ended. */
+/** One port of a link. `connection` is null while no request to it has ended. */
 export interface LinkPort {
   readonly target: Pick<FlowGoal, 'port' | 'protocol'>;
   readonly connection: ConnectionView | null;
   readonly status: LinkStatus;
   /** Present if its recent failures came while the target was starting for the first time. */
   readonly early?: EarlyCall | undefined;
-  /** Present if the requests are sent only because of this guess. */
+  /** Present if the call was inferred from the service's definition, and is simulated only for that reason. */
   readonly inferred?: InferredCall;
 }
 
 /** Everything that one box sends to another. */
 export interface Link {
   readonly id: string;
-  /** Null: clients. */
+  /** The caller. It is null for clients outside the cluster. */
   readonly from: WorkloadInfo | null;
-  /** Null: no workload has the name that was dialled. */
+  /** The target. It is null if no workload has the name that was dialled. */
   readonly to: WorkloadInfo | null;
   readonly fromBox: string;
   readonly toBox: string;
   /** A partition lies between all tasks of its two ends. */
   readonly isSplit: boolean;
-  /** Worst first; never empty. */
+  /** The ports that are called, worst status first. There is at least one. */
   readonly ports: LinkPort[];
 }
 
@@ -80,7 +81,7 @@ export interface Diagram {
   /** The workloads that pass the filter, or take part in the followed request. */
   readonly shown: readonly WorkloadInfo[];
   readonly isFiltered: boolean;
-  /** One for each step of the followed request. */
+  /** The call that each step of the followed request belongs to, by the step's index. */
   readonly calls: readonly DrawnCall[];
 }
 
@@ -150,7 +151,8 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     if (to !== from && (to || status !== 'idle'))
       builder.link(from, to, { target: connection.target, connection, status });
   }
-  // A followed request's calls are linked in the same order at each step, whether or not they have been made, so nothing moves.
+  // A followed request's calls are linked in the same order at each step, whether or not they have been made, so
+  // nothing moves.
   const drawn = calls.map((call) => {
     const connection = connections.find((one) => isCountedIn(one, call)) ?? null;
     const status = connection ? statusBetween(call.from, call.to, connection) : 'expected';
@@ -188,8 +190,8 @@ function find(all: readonly WorkloadInfo[], { kind, id }: Pick<Workload, 'kind' 
 }
 
 /**
- * Containers on different nodes can publish the same port; the requests count for the one that answered last. If that is gone,
- * only a later failure concerns the port's new owner.
+ * Containers on different nodes can publish the same port; the requests count for the one that answered last. If that
+ * is gone, only a later failure concerns the port's new owner.
  */
 function isServedBy(
   { to, lastFailure, lastSuccessAt }: ConnectionView,
@@ -200,7 +202,7 @@ function isServedBy(
   return reached ? reached === workload : !to || (lastFailure?.at ?? -1) >= (lastSuccessAt ?? 0);
 }
 
-/** A connection holds the requests to one port of all hosts, but a container publishes it on its own. */
+/** Drops the failures on other hosts: a connection covers a port of all hosts, but a container has only one. */
 function atOwnHost(connection: ConnectionView, { nodes }: WorkloadInfo): ConnectionView | undefined {
   const { to, failures = [] } = connection;
   if (failures.length === 0 || failures.some(({ via }) => !via || nodes.includes(via))) return connection;
@@ -288,7 +290,7 @@ const MOST_SHOWN_IN_FULL = 30;
 
 export const isLarge = ({ shown }: Diagram): boolean => shown.length > MOST_SHOWN_IN_FULL;
 
-/** Marks would say nothing if all workloads are on the same networks. The legend still names those. */
+/** Returns true if the workloads differ in their networks. Otherwise network marks on the boxes would say nothing. */
 export const needsMarks = ({ shown }: Diagram): boolean =>
   new Set(shown.map(({ networks }) => networks.toSorted().join())).size > 1;
 

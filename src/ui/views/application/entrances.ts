@@ -1,9 +1,9 @@
-/** The published ports to which the view's buttons send a request to follow. */
+/** Finds the published ports to which the view's "Follow a request" buttons can send a request. */
 import { NOT_HTTP } from '../../../docker/behaviour/settings.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { takesVotes, type WorkloadInfo } from './workloads.ts';
 
-/** A published TCP port. */
+/** A published TCP port through which a request can enter the application. */
 export interface Entrance {
   readonly workload: WorkloadInfo;
   readonly port: number;
@@ -12,7 +12,7 @@ export interface Entrance {
   readonly takesVotes: boolean;
 }
 
-/** A database's port is offered only if there is no other, because the request is HTTP. */
+/** Lists the ports to offer. A database's port is offered only if there is no other, because the request is HTTP. */
 export function entrancesOf(workloads: readonly WorkloadInfo[]): Entrance[] {
   const mayBeHttp = ({ protocol, target }: WorkloadInfo['ports'][number]): boolean =>
     protocol === 'tcp' && !NOT_HTTP.has(target);
@@ -29,7 +29,9 @@ export function entrancesOf(workloads: readonly WorkloadInfo[]): Entrance[] {
   );
 }
 
-/** Returns a node that accepts the port. If none does, it returns another, and the request's story shows why that fails. */
+/**
+ * Returns a node that accepts the port. If none does, it returns another, so that the user can watch the request fail.
+ */
 export function hostFor({ workload, isHostMode }: Entrance, { machines }: Snapshot): string {
   const up = machines.filter(({ power, cable, daemon }) => power && cable && daemon === 'running');
   const open = up.find(({ name, swarm }) => (isHostMode ? workload.nodes.includes(name) : swarm === 'active'));

@@ -1,4 +1,4 @@
-/** Says in words what a link carries and, if it fails, why. */
+/** Writes the explanation of an arrow for its tooltip and popover: what it carries and, if it fails, why. */
 
 import { plural, t } from '@lingui/core/macro';
 import type { ConnectionFailure, ConnectionView } from '../../../protocol/connection-view.ts';
@@ -90,10 +90,10 @@ function failureHeadline(from: string | null, to: string, isFlaky: boolean, isCe
     : t`The last request from ${from} to ${to} failed.`;
 }
 
-/** The time without an answer that rules out a cut-off node, which can still serve a task that the managers have deleted. */
+/** After this long without an answer, we rule out that a cut-off node still serves a deleted task. */
 const QUIET: Micros = 10_000_000;
 
-/** Returns true if the picture itself shows why the next request will fail too. */
+/** Returns true if the diagram itself shows why the next request will fail too. */
 function isBarred({ reason, at }: ConnectionFailure, lastSuccessAt: Micros | null, { from, to }: Link): boolean {
   if (reason === 'name not found' && (!to || (from !== null && !shareNetwork(from, to)))) return true;
   return to?.running === 0 && (lastSuccessAt === null || at - lastSuccessAt > QUIET);

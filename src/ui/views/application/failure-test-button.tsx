@@ -1,4 +1,4 @@
-/** Opens the failure test, where the page offers it. */
+/** The button that opens the failure test, which fails each node and service in copies of the cluster. */
 import { t } from '@lingui/core/macro';
 import { FlaskConical } from 'lucide-react';
 import type { JSX } from 'react';

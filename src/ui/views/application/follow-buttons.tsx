@@ -1,4 +1,7 @@
-/** The buttons that send a request to follow: a vote if the voting app runs, and a request to any published port or site of a proxy. */
+/**
+ * The buttons that send a request and then replay it step by step ("follow" it). They offer a vote if the voting app
+ * runs, and a request to any published port or site of a proxy.
+ */
 import { t } from '@lingui/core/macro';
 import { Route, Vote } from 'lucide-react';
 import { type JSX, useRef } from 'react';
@@ -12,7 +15,7 @@ import { type Entrance, hostFor } from './entrances.ts';
 
 export function FollowButtons({ entrances }: { entrances: readonly Entrance[] }): JSX.Element | null {
   const canFollow = useCanFollow();
-  // As a text, the routes change only when a proxy's do.
+  // The selector returns JSON, so that the buttons render again only when a proxy's routes change.
   const listed = useCluster(({ snapshot }) =>
     JSON.stringify(entrances.map(({ port }) => (snapshot ? routesAt(snapshot, port) : []))),
   );
@@ -20,7 +23,7 @@ export function FollowButtons({ entrances }: { entrances: readonly Entrance[] })
   const votesCast = useRef(0);
   const isSending = useRef(false);
   const send = async (entrance: Entrance, route?: ProxyRoute): Promise<void> => {
-    // A second request would end the story of the first.
+    // A second request would interrupt the replay of the first.
     if (isSending.current) return;
     isSending.current = true;
     const form = entrance.takesVotes ? `vote=${votesCast.current++ % 2 === 0 ? 'a' : 'b'}` : '';

@@ -39,7 +39,7 @@ export function titleOf({ stack }: Group, { groups }: Diagram): string {
   return groups.length > 1 ? t`No stack` : '';
 }
 
-/** `:80`, `ping`, or `:80+1` for a link with one more port. */
+/** Returns an arrow's label: `:80`, `ping`, or `:80+1` for a link with one more port. */
 export function portsText({ ports }: Link): string {
   const [first, ...others] = [...new Set(ports.map(({ target }) => target.port))].sort((a, b) => a - b);
   return `${first === 0 ? 'ping' : `:${first}`}${others.length > 0 ? `+${others.length}` : ''}`;

@@ -1,4 +1,4 @@
-/** Regroups the tiles of the nodes by their services. */
+/** Takes the task tiles that the Overview draws on each node, and groups them by service for the diagram's boxes. */
 import { t } from '@lingui/core/macro';
 import { groupBy } from '../../../lib/group-by.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
@@ -13,7 +13,7 @@ import { tilesByMachine } from '../parts/columns/node-tiles.ts';
 import type { Tile } from '../parts/tile.ts';
 
 export interface HostedTile extends Tile {
-  /** Null while it waits for a node. */
+  /** The name of its node. It is null while the task waits for one. */
   readonly host: string | null;
   /** The letter of the side of a partition on which it runs. */
   readonly side: string | undefined;
@@ -44,7 +44,7 @@ export function tilesByWorkload(snapshot: Snapshot): Map<string | undefined, Hos
   return new Map([...byOwner].map(([id, own]) => [id, bySlot(own, snapshot)]));
 }
 
-/** A task that has stopped stays only as the last loss of a slot in which nothing runs. */
+/** Sorts the tiles by slot. A stopped task stays only if it is the last one of a wanted slot in which nothing runs. */
 function bySlot(entries: readonly Entry[], snapshot: Snapshot): HostedTile[] {
   const sorted = entries.toSorted(({ task: a }, { task: b }) =>
     a && b ? a.slot - b.slot || a.createdAt - b.createdAt : Number(!a) - Number(!b),
@@ -60,7 +60,7 @@ function bySlot(entries: readonly Entry[], snapshot: Snapshot): HostedTile[] {
   });
 }
 
-/** Adds what the Overview shows on and around the node's card. */
+/** Adds what the Overview shows on the card: the node's name, its side of a partition, and if it is cut off. */
 function hosted(tile: Tile, host: string | null, snapshot: Snapshot): HostedTile {
   const { partitions, letters } = cutsOf(snapshot);
   const runs = host !== null && tile.canBeKilled;

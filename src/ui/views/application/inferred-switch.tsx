@@ -1,4 +1,4 @@
-/** Switches the inferred calls of an arrow off and on. */
+/** The button that switches an arrow's inferred calls (those guessed from the service's definition) off and on. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { switchCommand } from '../../../stacks/report/inferred-calls.ts';

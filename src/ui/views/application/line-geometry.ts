@@ -1,11 +1,11 @@
-/** Finds places and stretches on an arrow. */
+/** Finds points and sections on an arrow's line. */
 
 import type { Point } from '../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../canvas/geometry.ts';
 
 export const middleOf = (line: Polyline): Point => pointAlong(line, lengthOf(line) / 2 - 3);
 
-/** `start` and `end` are shares of the line's length. */
+/** Returns the section of a line between `start` and `end`, which are fractions of its length. */
 export function partOf(line: Polyline, start: number, end: number): Point[] {
   const length = lengthOf(line);
   const at = (share: number): Point => {
@@ -19,5 +19,5 @@ export function partOf(line: Polyline, start: number, end: number): Point[] {
   return start === end ? [at(start)] : [at(start), ...corners, at(end)];
 }
 
-/** A dot that stays on this stretch covers neither the arrow's head nor a box. */
+/** Trims both ends of a line, so that a dot on it covers neither the arrow's head nor a box. */
 export const withoutEnds = (line: Polyline): Point[] => partOf(line, 5 / lengthOf(line), 1 - 15 / lengthOf(line));

@@ -1,4 +1,4 @@
-/** Tells the two kinds of arrow apart, in a diagram that has inferred ones. */
+/** The legend that explains solid arrows (calls that were seen) and dashed ones (calls that were inferred). */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 

@@ -43,7 +43,7 @@ const SEVERED: Stroke = { colour: 'var(--danger)', width: 1.5, dash: '3 5' };
 
 /** The width of the strip along a line that takes its clicks. */
 const HIT_WIDTH = 12;
-/** A straight arrow of this length can say which network it takes. */
+/** A straight arrow of this length has space for the note "via ingress". */
 const ROUTE_NOTE_WIDTH = 140;
 
 const hasDied = (end: WorkloadInfo | null): boolean =>

@@ -1,4 +1,6 @@
-/** Judges a connection by its latest outcomes. */
+/**
+ * Derives the status of a connection from its latest successes and failures. The status decides how its arrow is drawn.
+ */
 import { cached } from '../../../lib/cached.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
@@ -21,10 +23,10 @@ const RECENT_FAILURE: Micros = 6_000_000;
 const ABANDONED_AFTER: Micros = 15_000_000;
 /** With `start-first`, an old task still serves for a moment beside its successor. */
 const OVERLAP: Micros = 5_000_000;
-/** Longer than the restart delays and blocking reads of the example applications. */
+/** A connection is idle after this time, which exceeds the examples' restart delays and blocking reads. */
 const IDLE_AFTER: Micros = 90_000_000;
 
-/** The failures of an early call do not count against its connection. */
+/** Returns a connection's status. Failures while the target was first starting (`early`) do not count. */
 export function statusOf(connection: ConnectionView, now: Micros, early?: EarlyCall): LinkStatus {
   if (early?.isWaiting) return 'waiting';
   const { lastSuccessAt, lastStatus } = connection;
@@ -53,14 +55,14 @@ export function isSuperseded(
   );
 }
 
-/** Returns true if the last failure was that of a container which has been replaced, and its successors have had time to fail. */
+/** Returns true if the container that failed last was replaced, and its successors have had time to fail. */
 export function isOfReplacedTasks({ from, lastFailure, lastSuccessAt }: ConnectionView, snapshot: Snapshot): boolean {
   if (from?.kind !== 'service' || !lastFailure || (lastSuccessAt ?? 0) > lastFailure.at) return false;
   const starts = startsOf(containersOf(from.id, snapshot));
   return starts.length > 0 && starts.every((at) => at > lastFailure.at && snapshot.now - at >= ABANDONED_AFTER);
 }
 
-/** Returns true if the caller's tasks have all been replaced since it was used, and their successors have called elsewhere. */
+/** Returns true if all the caller's tasks were replaced since its last use, and the new ones call elsewhere. */
 export function isLeftBehind({ from, lastSuccessAt }: ConnectionView, snapshot: Snapshot): boolean {
   if (from?.kind !== 'service' || lastSuccessAt === null) return false;
   const hasMovedOn = snapshot.network?.connections.some(

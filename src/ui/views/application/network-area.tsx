@@ -14,7 +14,7 @@ import { NetworkMark } from './network-marks.tsx';
 import type { Prominence } from './prominence.ts';
 import type { NetworkInfo } from './workloads.ts';
 
-/** In percent. */
+/** The opacity of an area's fill, in percent. */
 const TINT: Record<Prominence, number> = { active: 14, plain: 6, receded: 0 };
 
 interface Props {

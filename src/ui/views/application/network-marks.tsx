@@ -1,4 +1,7 @@
-/** Networks as marks on the boxes of their members. Pointing at a network, or selecting it, highlights those boxes. */
+/**
+ * Draws networks as small coloured shapes ("marks") on their members' boxes, where areas do not fit. Pointing at a
+ * network, or selecting it, highlights those boxes.
+ */
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { networkColour } from '../../look/network-colour.ts';

@@ -1,4 +1,6 @@
-/** The boxes that are no member of their group: clients, references to other groups, unknown names and empty networks. */
+/**
+ * The boxes that are no member of their group: clients, references to other groups, unknown names and empty networks.
+ */
 
 import { t } from '@lingui/core/macro';
 import { MonitorSmartphone } from 'lucide-react';
@@ -62,7 +64,7 @@ export function PlainBox({ box, group, rect, metrics: { density }, prominence, c
   );
 }
 
-/** The clients' status is about another request. A shell is named by its node, as on the packet. */
+/** Names the node whose shell sent the followed request. The usual note would be about another request. */
 const callerNote = (caller: Place): Note | null => (caller.is === 'node' ? { text: caller.machine } : null);
 
 /** Returns the name and the note below it. */

@@ -1,11 +1,11 @@
-/** Decides what stands out at a step of a followed request, and what recedes. */
+/** Decides which boxes and networks stand out, and which recede, while a request is followed step by step. */
 import type { Followed } from '../../state/followed.ts';
 import type { DrawnCall } from './diagram.ts';
 import { isReturning } from './story-calls.ts';
 
 export type Prominence = 'active' | 'plain' | 'receded';
 
-/** The box that a call is meant for is active only once it is the step's sender or receiver. The recap keeps all that took part. */
+/** A call's target is active only once it sends or receives. In the final recap, no box that took part recedes. */
 export function boxProminence(
   { step, index }: Followed,
   calls: readonly DrawnCall[],

@@ -1,4 +1,7 @@
-/** Finds the workloads between which each step of a followed request happens. The story names tasks, and the diagram has services. */
+/**
+ * Maps each step of a followed request to the two workloads between which it happens. The request's record
+ * (`RequestStory`) names tasks, whereas the diagram has services.
+ */
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Exchange, Party, Place, RequestStep, RequestStory } from '../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -50,7 +53,7 @@ export function callsOf({ steps, exchanges }: RequestStory, all: readonly Worklo
   });
 }
 
-/** Adds the story's workloads that do not exist at this step, such as the container of a `docker run --rm`. */
+/** Adds the request's workloads that do not exist at this step, such as the container of a `docker run --rm`. */
 export function withAbsent(
   present: readonly WorkloadInfo[],
   { steps }: RequestStory,

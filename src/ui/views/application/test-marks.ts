@@ -1,4 +1,4 @@
-/** The services that the selected problem of the failure test concerns. */
+/** Finds the services to mark in the diagram while the user has selected a problem in the failure test's report. */
 import { useMemo } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
@@ -6,7 +6,7 @@ import { useFailureTest } from '../../state/failure-test.ts';
 /** `cause`: the service has to change. `caller`: it suffers with such a service. */
 export type TestMark = 'cause' | 'caller';
 
-/** By the names of the services. Empty while the report is closed or outdated, or an experiment without that problem is shown. */
+/** Returns marks by service name: none if the report is closed or outdated, or an unrelated experiment is shown. */
 export function useTestMarks(): ReadonlyMap<string, TestMark> {
   const branch = useCluster((state) => state.branch);
   const problem = useFailureTest(({ isOpen, progress, result, selected }) => {

@@ -1,4 +1,4 @@
-/** The dots on the arrows: a sample of each connection's requests. */
+/** Computes each animation frame of the dots on the arrows, which show a sample of each connection's requests. */
 import { CONNECTION_SAMPLE_MS } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { earlyCallOn } from '../../state/early-calls.ts';

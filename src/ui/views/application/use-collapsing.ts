@@ -10,8 +10,8 @@ export interface Collapsing {
 }
 
 /**
- * Stacks begin collapsed. One is open after the user has expanded it, and while a link, a failure or a request in it is explained.
- * Returns null for a diagram that is small or has only one group. `picked` is the id of a link.
+ * Stacks begin collapsed. One is open after the user has expanded it, and while a link, a failure or a request in it is
+ * explained. Returns null for a diagram that is small or has only one group. `picked` is the id of a link.
  */
 export function useCollapsing(
   diagram: Diagram | null,

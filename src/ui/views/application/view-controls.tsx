@@ -1,4 +1,4 @@
-/** The one row of controls, in the corner where the Overview has its tools. */
+/** The Application view's row of controls, in the corner where the Overview has its tools. */
 import type { JSX, ReactNode } from 'react';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';

@@ -1,4 +1,6 @@
-/** The inside of a group's Clients box while it has visitors. */
+/**
+ * Fills the Clients box with what the simulated visitors of a stack experience: their last answer and a short remark.
+ */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { AnswerView } from '../canvas/visitors/answer-view.tsx';
@@ -20,7 +22,7 @@ export function VisitedClients({ stack, density }: { stack: string; density: Den
       {remark.text}
     </p>
   );
-  // A small box gives its room to trouble first, and then to the versions.
+  // A small box shows a problem if there is one, and otherwise the share of each version.
   const news = isTrouble(remark) ? words : bar;
   return (
     <div

@@ -1,4 +1,4 @@
-/** Only a manager lists services and networks. Without one, the view draws those that it saw last, and those that still run. */
+/** Only a manager lists services and networks. Without one, the view draws those last seen or still running. */
 import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
@@ -14,7 +14,7 @@ useCluster.subscribe(({ snapshot, sessionNumber }, before) => {
   else if (before.snapshot?.quorum && !snapshot?.quorum) lastListed = before.snapshot;
 });
 
-/** `listed` is the last snapshot that had a manager. One from a later moment is ignored. */
+/** Fills in the services if no manager runs. `listed` is the last snapshot with one, and is ignored if it is later. */
 export function withKnownServices(snapshot: Snapshot, listed: Snapshot | null = lastListed): Snapshot {
   if (!hasNoRunningManager(snapshot)) return snapshot;
   const { services = [], networks = [], inferredCalls = [] } = listed && listed.now <= snapshot.now ? listed : {};

@@ -146,7 +146,7 @@ function Volumes(props: { workload: WorkloadInfo; width: number; measure: Measur
   );
 }
 
-/** Everything that the box knows, including what it has no room for. */
+/** Lists all facts for the box's tooltip and accessible name, including those that it has no space to show. */
 function factsOf({ replicas, image, nodes, mounts, tiles }: WorkloadInfo, networks: readonly NetworkInfo[]): string[] {
   const [names, count] = [nodes.join(', '), nodes.length];
   const where = count > 8 ? plural(count, { one: 'on # node', other: 'on # nodes' }) : t`on ${names}`;

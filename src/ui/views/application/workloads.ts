@@ -17,14 +17,14 @@ export interface WorkloadInfo {
   readonly stack: string | null;
   readonly image: string;
   readonly hueIndex: number;
-  /** Containers that really run; after a failure the managers may still count more. */
+  /** The number of containers that really run. After a failure, the managers may still count more. */
   readonly running: number;
   readonly tiles: readonly HostedTile[];
-  /** Null for a standalone container. */
+  /** The service's replica status. It is null for a standalone container. */
   readonly replicas: (ServiceStatus & { readonly desired: number }) | null;
   /** Names of the nodes that are known to run it. */
   readonly nodes: readonly string[];
-  /** Ids, without the ingress network. */
+  /** The ids of its networks, without the ingress network. */
   readonly networks: readonly string[];
   /** Its name and its aliases in lower case, as other containers may dial it. */
   readonly dnsNames: readonly string[];
@@ -38,7 +38,7 @@ export interface NetworkInfo {
   readonly name: string;
   readonly subnet: string;
   readonly stack: string | null;
-  /** Chooses its colour. */
+  /** Its index among the networks, which chooses its colour and mark. */
   readonly position: number;
 }
 

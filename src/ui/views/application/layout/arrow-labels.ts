@@ -1,4 +1,7 @@
-/** Offers the label pass the spots along each arrow: beside it before on it, and clear of lines and edges if it can. */
+/**
+ * Places the arrows' port labels. It offers `placeLabels` the spots beside each arrow first and those on it last, and
+ * prefers spots that are clear of other lines and of the areas' edges.
+ */
 import { type Box, overlaps } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { around, contains, placeLabels } from '../../canvas/labels/place-labels.ts';

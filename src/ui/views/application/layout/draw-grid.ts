@@ -1,4 +1,7 @@
-/** Turns a measured grid into rectangles and lines. Arrows stay in its gutters and channels, so they never cross a box. */
+/**
+ * Turns a measured grid into rectangles and lines. Arrows stay in the gutters (between columns) and channels (between
+ * rows), so they never cross a box. `u` runs along the columns and `v` along the rows.
+ */
 import type { Box, Point } from '../../../state/geometry.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
 import type { Route } from './grid.ts';

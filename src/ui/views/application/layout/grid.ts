@@ -1,4 +1,7 @@
-/** Puts layers into the columns of a grid, and gives a lane to each arrow that skips a column. */
+/**
+ * Assigns each box to a cell of a grid, one layer after another. An arrow that skips a column gets a lane: a track of
+ * its own in the channel between two rows.
+ */
 import type { Layer } from './layers.ts';
 import type { GraphArrow } from './types.ts';
 
@@ -24,7 +27,7 @@ export interface Grid {
   readonly lanes: readonly number[];
 }
 
-/** A layer with more boxes than there are rows takes several columns. Boxes stand level with their neighbours before them. */
+/** A layer with more boxes than rows takes several columns. Each box stands level with those it is linked to. */
 export function gridOf(layers: readonly Layer[], arrows: readonly GraphArrow[], rows: number): Grid {
   const cells = new Map<string, Cell>();
   const columns: Layer[] = [];

@@ -1,6 +1,7 @@
 /**
- * Sorts the boxes of a group into layers. Boxes with the same role and networks form a zone, and the order of the zones keeps
- * networks in one piece and the callers' arrows short. Within a zone, a box comes after those that call it. No arrow stays within a layer.
+ * Sorts the boxes of a group into layers. Boxes with the same role and networks form a zone, and the order of the zones
+ * keeps networks in one piece and the callers' arrows short. Within a zone, a box comes after those that call it. No
+ * arrow stays within a layer.
  */
 import { groupBy } from '../../../../lib/group-by.ts';
 import type { GraphArrow, GraphBox, GraphGroup } from './types.ts';

@@ -1,10 +1,11 @@
 /**
  * Lays out the Application view: a pure function of the graph and the container's size.
  *
- * Each group is a grid. Its columns follow the calls from left to right, or from top to bottom in a narrow container. The boxes of
- * a column are on the same networks, so a network is a rectangle around some columns. An arrow crosses the gutter to the next
- * column, or takes a lane between the rows. Of all sizes of box and numbers of rows, the layout takes the most readable that fits.
- * Where areas do not fit, the boxes carry marks of their networks. If nothing fits, the layout that overflows least scrolls.
+ * Each group is a grid. Its columns follow the calls from left to right, or from top to bottom in a narrow container.
+ * The boxes of a column are on the same networks, so a network is a rectangle around some columns. An arrow crosses the
+ * gutter to the next column, or takes a lane between the rows. Of all sizes of box and numbers of rows, the layout
+ * takes the most readable that fits. Where areas do not fit, the boxes carry marks of their networks. If nothing fits,
+ * the layout that overflows least scrolls.
  */
 import { cached } from '../../../../lib/cached.ts';
 import type { Box } from '../../../state/geometry.ts';
@@ -137,7 +138,9 @@ function inLines(items: readonly Size[], available: number, gap: typeof GROUP_GA
   const rects = items.map(({ width: w, height: h }) => {
     if (x > 0 && x + w > available) [x, y] = [0, height + gap.y];
     const rect = { x, y, w, h };
-    [x, width, height] = [x + w + gap.x, Math.max(width, x + w), Math.max(height, y + h)];
+    width = Math.max(width, x + w);
+    height = Math.max(height, y + h);
+    x += w + gap.x;
     return rect;
   });
   return { width, height, rects };

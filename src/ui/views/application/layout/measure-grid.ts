@@ -1,6 +1,6 @@
 /**
- * Gives sizes to a grid's columns, rows and areas. It works as if the columns ran from left to right, along `u`, with the rows
- * along `v`. A grid that runs downwards swaps the two when it is drawn.
+ * Gives sizes to a grid's columns, rows and areas. It works as if the columns ran from left to right, along `u`, with
+ * the rows along `v`. A grid that runs downwards swaps the two when it is drawn.
  */
 import type { Size } from '../../canvas/element-size.ts';
 import type { Grid } from './grid.ts';
@@ -16,7 +16,7 @@ export interface MeasuredGrid extends Size {
   readonly grid: Grid;
   readonly columns: readonly Span[];
   readonly rows: readonly Span[];
-  /** The first lane of each channel. */
+  /** The position along `v` of the first lane in each channel, which is the gap after a row. */
   readonly channels: readonly number[];
   /** `named` is the column at which the network's name stands. */
   readonly areas: readonly (Run & { readonly u: Span; readonly v: Span; readonly named: number })[];
@@ -27,9 +27,9 @@ export const LANE_PITCH = 10;
 const WIDEST = { wide: 370, member: 210, other: 140, rowGap: 14, gutter: 150 } as const;
 /** A gutter of this width holds a usual label, so a new arrow in it moves nothing. */
 const USUAL_GUTTER = 58;
-/** An arrow changes its row within this length. */
+/** An arrow needs this length to bend from one row to another. */
 const BEND = 22;
-/** Between the edges of two areas that would otherwise coincide. */
+/** The distance between the edges of two areas that would otherwise coincide. */
 const INSET = 5;
 
 /** A box without tasks needs no more height, unless it has to match the others in its row. */
@@ -123,7 +123,7 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: Style, room: S
 
 const rangeOf = (least: number, most = least): Range => [least, Math.max(least, most)];
 
-/** `ranges` are tracks, each followed by a gap. They grow to fill `available`; the tracks get most of it, as they hold the text. */
+/** Grows `ranges` (tracks, each followed by a gap) to fill `available`. Tracks get most, as they hold the text. */
 function spread(start: number, ranges: readonly Range[], available: number): { spans: Span[]; end: number } {
   const growth = (parity: number): number =>
     ranges.reduce((sum, [least, most], index) => sum + (index % 2 === parity ? most - least : 0), 0);

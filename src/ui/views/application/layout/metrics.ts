@@ -1,4 +1,4 @@
-/** The sizes of the diagram's parts. */
+/** The sizes of the Application diagram's parts, in CSS pixels. */
 
 export type Density = 'large' | 'full' | 'compact' | 'tiny';
 
@@ -9,11 +9,11 @@ export interface Metrics {
   readonly boxHeight: number;
   /** A box with volumes is higher by this line. If it is 0, an icon beside the name stands for them. */
   readonly volumeHeight: number;
-  /** Between two rows, and between a box and the edge of its innermost area. */
+  /** The space between two rows, and between a box and the edge of its innermost area. */
   readonly padding: number;
 }
 
-/** From the largest to the smallest. */
+/** The sizes that the layout can choose from, largest first. */
 export const SIZES: readonly Metrics[] = [
   { density: 'large', boxWidth: 140, boxHeight: 146, volumeHeight: 18, padding: 14 },
   { density: 'full', boxWidth: 122, boxHeight: 92, volumeHeight: 18, padding: 12 },

@@ -6,7 +6,10 @@ import type { Metrics } from './metrics.ts';
 
 export interface GraphBox {
   readonly id: string;
-  /** Callers stand before the group's members and outsiders after them. A vacancy only holds an area open. */
+  /**
+   * A `member` belongs to the group's stack. A `caller` (such as the clients) stands before the members, and an
+   * `outsider` (a target elsewhere) after them. A `vacancy` only keeps an empty network's area open.
+   */
   readonly role: 'caller' | 'member' | 'outsider' | 'vacancy';
   readonly networks: readonly string[];
   /** The least width that shows its whole name on one line. */
@@ -28,7 +31,7 @@ export interface GraphArrow {
 /** A part of the diagram that no arrow leaves, such as a stack. */
 export interface GraphGroup {
   readonly id: string;
-  /** 0: it has no title. */
+  /** The width of its title, or 0 if it has none. */
   readonly titleWidth: number;
   readonly boxes: readonly GraphBox[];
   /** Earlier arrows get the better label positions. */
@@ -39,7 +42,7 @@ export interface GraphGroup {
 
 export interface PlacedNetwork {
   readonly network: string;
-  /** Absent if its members carry its mark, and its name stands in a legend. */
+  /** The rectangle around its members. It is absent if they carry its mark instead, and its name stands in a legend. */
   readonly area?: Box;
   /** The free space for its name. */
   readonly label: Box;
@@ -49,11 +52,11 @@ export interface PlacedArrow {
   readonly id: string;
   /** Corners of its line. A curve has many. */
   readonly points: Polyline;
-  /** Null if there is no room for it. */
+  /** The box of its port label, or null if there is no space for one. */
   readonly label: Box | null;
 }
 
-/** The coordinates of its parts are relative to its top left corner. */
+/** A group after the layout. The coordinates of its parts are relative to its top left corner. */
 export interface PlacedGroup extends Box {
   readonly id: string;
   readonly title: Box | undefined;
@@ -63,7 +66,7 @@ export interface PlacedGroup extends Box {
   readonly arrows: readonly PlacedArrow[];
 }
 
-/** All groups of a diagram are drawn in the same way. */
+/** The choices that all groups of a diagram share. */
 export interface Style {
   readonly metrics: Metrics;
   /** Networks are areas around their members, and not marks on them. */

@@ -1,4 +1,6 @@
-/** The arrows of one group behind a followed request. They have no labels or statuses, which are about other requests. */
+/**
+ * The arrows of one group behind a followed request. They have no labels or statuses, which are about other requests.
+ */
 import type { JSX } from 'react';
 import type { Followed } from '../../../state/followed.ts';
 import { ArrowLayer, ArrowLine } from '../arrow-line.tsx';

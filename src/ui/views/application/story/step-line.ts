@@ -1,4 +1,7 @@
-/** The line of a step in the diagram. An arrow stands for the whole way, so a node's port and a load balancer are points on it. */
+/**
+ * Computes the line that the packet takes in one step of a followed request. An arrow stands for the whole path between
+ * two services, so a node's port and a load balancer are points on it.
+ */
 import type { Place, RequestStep } from '../../../../protocol/request-story.ts';
 import type { Box } from '../../../state/geometry.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
@@ -7,7 +10,9 @@ import { type Layout, moved } from '../layout/types.ts';
 import { partOf } from '../line-geometry.ts';
 import { isCaller, isReturning } from '../story-calls.ts';
 
-/** How far along the arrow each place lies. Only a container is at its head, so no other packet seems to have arrived. */
+/**
+ * How far along the arrow each place lies. Only a container is at its head, so no other packet seems to have arrived.
+ */
 const SHARES: Record<Place['is'], number> = {
   client: 0,
   port: 0.25,
@@ -40,7 +45,9 @@ function sharesOf(step: RequestStep, { exchange, to }: DrawnCall): [number, numb
   return [start, step.way.length === 1 ? start : shareOf(last, isBack)];
 }
 
-/** It goes round the top right corner, where no arrow begins or ends. */
+/**
+ * Returns the loop for a call that stays in one box. It goes round the top right corner, where no arrow begins or ends.
+ */
 function loopAt({ x, y, w }: Box): Polyline {
   const [right, top, bottom] = [x + w, y - LOOP / 2, y + LOOP / 2];
   return [

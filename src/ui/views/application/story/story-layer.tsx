@@ -1,4 +1,4 @@
-/** Draws the followed request over the diagram. It lies outside the zoom, so its text keeps its size, and it can use the margins. */
+/** Draws the followed request over the diagram. It is not zoomed, so its text keeps its size and can use margins. */
 import type { JSX, RefObject } from 'react';
 import type { RequestStep } from '../../../../protocol/request-story.ts';
 import type { Followed } from '../../../state/followed.ts';

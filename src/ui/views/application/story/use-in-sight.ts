@@ -1,4 +1,4 @@
-/** Scrolls a diagram that does not fit, so that a step's ends and its packet are in sight. */
+/** Scrolls a diagram that does not fit, so that a followed request's sender, receiver and packet stay visible. */
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { onStoryTime } from '../../../state/followed.ts';
 import type { Box } from '../../../state/geometry.ts';
