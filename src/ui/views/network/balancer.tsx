@@ -25,7 +25,7 @@ const LOOKS = { serving: 'running', stopping: 'stopping', dead: 'failed' } as co
 interface Props {
   balancer: BalancerView;
   box: Box;
-  /** The task that it has picked for the request in the picture. */
+  /** The task that this load balancer has picked for the request that is drawn. */
   picked: ObjectRef | undefined;
   /** The request in the picture does not pass it. */
   isBystander: boolean;

@@ -8,13 +8,13 @@ export interface Crossing {
   inner: PacketHeader;
   reached: (typeof TUNNEL_PARTS)[number];
   /**
-   * The packet is `lost` on the wire, or `blocked` at its far end. After it has crossed, the wire can still drop the `reply` or a
-   * `later` packet.
+   * The packet is `lost` on the wire, or `blocked` at its far end. After it has crossed, the wire can still drop the
+   * `reply` or a `later` packet.
    */
   loss: 'lost' | 'blocked' | 'reply' | 'later' | null;
 }
 
-/** `hasArrived` is for a packet whose hops behind the wire may not be recorded. */
+/** Returns null without a tunnel. `hasArrived` says that the packet arrived, even if its last hops are missing. */
 export function crossingOf(hops: readonly Hop[], drop: Hop | undefined, hasArrived: boolean): Crossing | null {
   const tunnel = hops.find(({ encapsulation }) => encapsulation);
   if (!tunnel?.encapsulation) return null;

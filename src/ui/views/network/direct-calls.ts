@@ -1,4 +1,6 @@
-/** Requests to a task's own address, of which no load balancer keeps a tally. */
+/**
+ * Finds the requests that went straight to a task's own address. No load balancer counts those, so we number them here.
+ */
 
 import { addressOf } from '../../../diagnosis/requests/names.ts';
 import { type Route, routeOf } from '../../../diagnosis/requests/route.ts';
@@ -6,7 +8,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { splitRef } from '../../state/rows.ts';
 import { type Call, callsOf, hasFailed } from '../canvas/backends/calls.ts';
 
-/** Oldest first. */
+/** Returns the routes of the direct requests that reached a task, oldest first. */
 const directRoutes = (snapshot: Snapshot): Route[] =>
   (snapshot.network?.flows ?? [])
     .toSorted((a, b) => a.id - b.id)

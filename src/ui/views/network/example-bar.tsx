@@ -1,4 +1,4 @@
-/** Leads through an example one step at a time, in a box that leaves the picture in sight. */
+/** The bar that runs one of the guided examples (see examples.ts) step by step, without covering the diagram. */
 
 import { t } from '@lingui/core/macro';
 import { Play, X } from 'lucide-react';

@@ -1,4 +1,4 @@
-/** Guided examples for the Network view. Each creates services with names of its own, so that they do not disturb each other. */
+/** Guided examples for the Network view. Each names its services differently, so that none disturbs another. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
@@ -52,7 +52,7 @@ const NAMES = [
   'safe',
 ] as const;
 
-/** Numbers a name that a service or network has already. */
+/** Returns an unused name for each of `NAMES`. A name that is taken gets a number. */
 function freeNames({ services, networks = [] }: Snapshot): Record<(typeof NAMES)[number], string> {
   const taken = new Set([...services, ...networks].map(({ name }) => name));
   const free = (name: string, number = 1): string => {
@@ -62,7 +62,7 @@ function freeNames({ services, networks = [] }: Snapshot): Record<(typeof NAMES)
   return Object.fromEntries(NAMES.map((name) => [name, free(name)])) as Record<(typeof NAMES)[number], string>;
 }
 
-/** Steps of 100 keep the examples' ports apart. */
+/** Returns a function that finds an unpublished port. It tries steps of 100, which keep the examples' ports apart. */
 function freePort({ services, network }: Snapshot): (port: number) => number {
   const taken = new Set(
     [...services, ...(network?.endpoints ?? [])].flatMap(({ ports }) => ports.map(({ published }) => published)),
@@ -71,7 +71,7 @@ function freePort({ services, network }: Snapshot): (port: number) => number {
   return free;
 }
 
-/** Fits the examples to the cluster's healthy nodes and open ports. Services are created without `-d`, so each step waits for its tasks. */
+/** Fits the examples to the healthy nodes and open ports. No command has `-d`, so each step waits for its tasks. */
 export function examplesFor(snapshot: Snapshot): Example[] {
   const members = snapshot.machines.filter(({ nodeId, power }) => nodeId !== null && power);
   const takesTasks = (machine: MachineView): boolean =>

@@ -1,4 +1,4 @@
-/** Divides the first level into the picture and its sidebar, as the Overview does. */
+/** The Network view's first level of detail: the diagram of the nodes, and a sidebar with the request. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -24,7 +24,7 @@ interface Props {
   stage: StageSplit;
   canSend: boolean;
   heading: ReactNode;
-  /** They stand under a picture that has no sidebar. */
+  /** These controls stand under the diagram if there is no sidebar. */
   children: ReactNode;
 }
 

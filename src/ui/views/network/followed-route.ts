@@ -1,4 +1,7 @@
-/** The route of a followed request's current exchange, as far as the current step has taken it. */
+/**
+ * Computes the route of a request that the user follows step by step, as far as the current step has taken it. An
+ * exchange is one call with its reply; a request has several if its server calls other services.
+ */
 import { type Route, routeOf } from '../../../diagnosis/requests/route.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { Place, RequestStep } from '../../../protocol/request-story.ts';
@@ -8,7 +11,7 @@ import type { Followed } from '../../state/followed.ts';
 export function followedRoute(snapshot: Snapshot, followed: Followed): Route {
   const { step, exchange } = followed;
   const route = { ...routeOf(snapshot, flowSoFar(followed)), ...(exchange.reused && openRoute(snapshot, followed)) };
-  // The story also knows a server that the hops do not name, or that is gone by now.
+  // The step also names a server that the hops do not, or that is gone by now.
   const server = goesBack(step) ? step.sender : step.receiver;
   if (server?.is !== 'container') return route;
   return { ...route, task: server, service: snapshot.services.find(({ id }) => id === server.service) };
@@ -31,7 +34,7 @@ function flowSoFar({ step, exchange: { flow, began } }: Followed): FlowView {
   return { ...open, state: step.kind === 'drop' ? 'failed' : 'out', outcome: '', hops };
 }
 
-/** A connection that was open before has too few hops to tell its route, so the steps do. */
+/** Derives the route of a reused connection from the steps, because too few of its hops are recorded. */
 function openRoute({ network }: Snapshot, followed: Followed): Pick<Route, 'via' | 'entry'> {
   const { caller, server, reused } = followed.exchange;
   const isMesh = network?.overlays.some(({ name, ingress }) => ingress && name === reused?.network);

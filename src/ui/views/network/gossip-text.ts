@@ -1,11 +1,11 @@
-/** Describes what the nodes currently know through gossip. */
+/** Writes the sentences that say what the nodes know through gossip, and where that is out of date. */
 import { plural, t } from '@lingui/core/macro';
 import type { GossipView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { withoutIds } from '../../../protocol/task-slot.ts';
 import { gapsOf } from '../canvas/backends/gossip-gap.ts';
 
-/** Returns each subject with the first of the nodes that something is true of, and their number. */
+/** Groups pairs by their subject. Returns each subject with its first node and its number of nodes. */
 function group(pairs: readonly (readonly [subject: string, node: string])[]): [string, string, number][] {
   const groups = new Map<string, Set<string>>();
   for (const [subject, node] of pairs) groups.set(subject, (groups.get(subject) ?? new Set()).add(node));

@@ -1,4 +1,4 @@
-/** Names the request that is shown, or else invites the user to send one. */
+/** The Network view's heading. It names the request that is shown, or else invites the user to send one. */
 import { t } from '@lingui/core/macro';
 import { Play } from 'lucide-react';
 import type { JSX } from 'react';
@@ -67,7 +67,7 @@ function headingText(
   return `${requestTitle(snapshot, route.flow, shorten)}, ${outcomeText(route, shorten)}`;
 }
 
-/** A request that is not followed waits for time to pass. */
+/** Offers to resume paused time, because a request that cannot be followed makes no progress until then. */
 function ResumeButton(): JSX.Element | null {
   const isWaiting = useSender((state) => state.isWaiting);
   const isPaused = !useCluster(isMoving);

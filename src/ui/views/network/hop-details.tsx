@@ -1,4 +1,4 @@
-/** The details of one hop: its rule, the packet's headers, the load balancer's candidates, and how to see the same on a real host. */
+/** Shows one hop's rule, packet headers and load balancer candidates, and how to see the same on a real host. */
 import { t } from '@lingui/core/macro';
 import { Copy } from 'lucide-react';
 import { type JSX, useState } from 'react';
@@ -18,7 +18,7 @@ interface Props {
   snapshot: Snapshot;
   route: Route;
   index: number;
-  /** The page has no events of background traffic, a copy or a story's replay, and so no chain of causes. */
+  /** The hop has an event whose causes can be shown. Background traffic, copies and replays have none. */
   hasEvents: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The third depth: every hop of the request in a table, with the packet's headers and the details of the current hop beside it. */
+/** The Network view's third level of detail: a table of the request's hops, beside the current hop's details. */
 import { t } from '@lingui/core/macro';
 import { Copy } from 'lucide-react';
 import { type JSX, type KeyboardEvent, memo, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
@@ -81,7 +81,7 @@ function DetailsHeading({ snapshot, flow, index }: { snapshot: Snapshot; flow: F
 
 interface RowsProps {
   flow: FlowView;
-  /** The hops of the story's current step. */
+  /** The hops of the followed request's current step. */
   marked: readonly Hop[];
   /** The index of the hop whose details are shown. */
   current: number;

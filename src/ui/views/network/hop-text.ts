@@ -10,7 +10,7 @@ import { withoutIds } from '../../../protocol/task-slot.ts';
 import { hopRuleText } from '../../narration/hop-rule.ts';
 import { causeText, dropText, outcomeText, requestTitle } from '../canvas/request/route-text.ts';
 
-/** The same stage stands for docker_gwbridge, docker0 and a user's bridge. Returns its network's name, if the hop has it. */
+/** Returns the bridge's network name, if known. One stage stands for docker_gwbridge, docker0 and user bridges. */
 const bridgeOf = ({ ruleCode }: Hop): string | null => ('bridge' in ruleCode ? ruleCode.bridge : null);
 
 const ETHERNET_MTU = 1500;

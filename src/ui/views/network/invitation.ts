@@ -1,4 +1,4 @@
-/** Says where a request could be sent, while the view has none to show. */
+/** Writes the Network view's text for when it has no request to show: where one could be sent, or why none can. */
 import { t } from '@lingui/core/macro';
 import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -12,7 +12,7 @@ export function invitation(
   isFiltered: boolean,
   canSend: boolean,
 ): RouteText {
-  // Without the buttons that send to a port, its absence is beside the point.
+  // If the user cannot send requests here, it does not matter that no port is published.
   if (!published && !canSend && !isFiltered && snapshot.services.some(({ networks }) => networks?.length))
     return { lead: t`No request has been sent yet.`, explanation: '' };
   if (!published) return withoutPort(snapshot, isFiltered);

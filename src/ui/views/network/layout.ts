@@ -1,4 +1,7 @@
-/** Lays out the picture on the Overview's columns. It divides each card between its tasks and its load balancer, which stands at the far end, next to the networks. */
+/**
+ * Lays out the Network view's diagram. The nodes' cards stand where the Overview has them, and each is divided between
+ * its tasks and its load balancer, which stands next to the networks.
+ */
 
 import type { AskedDrawings } from '../../../course/format/page-parts.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -25,7 +28,7 @@ export interface Card extends WiredCard {
 export interface Layout extends WiredLayout {
   model: Scene;
   cards: ReadonlyMap<string, Card>;
-  /** The number of nodes that an excerpt leaves out. */
+  /** The number of nodes that are left out because the cluster is too large. */
   hidden: number;
   /** Only the containers that the user's request passes are drawn, because they would have no room for their names. */
   isReduced: boolean;
@@ -34,7 +37,7 @@ export interface Layout extends WiredLayout {
 /** A load balancer is one row of backends, under a title if the card has room. */
 export const BALANCER = { row: 26, titled: 26 + LINE, widthOnSide: 132, besideFrom: 190, gap: 5 } as const;
 
-/** Returns null if not even an excerpt fits. The nodes that the request passes are shown even if the filter hides them. */
+/** Returns null if not even some of the nodes fit. The request's nodes are shown even if the filter hides them. */
 export function layoutNetwork(
   snapshot: Snapshot,
   filtered: Shown,
@@ -86,7 +89,10 @@ function cardsOf(scene: Scene, frame: Frame, measure: Measure): Card[] {
   });
 }
 
-/** The rails pass beside the load balancer. A card that is too low for two rows has it before the tasks, if it is wide enough. */
+/**
+ * Divides a card's body between its tasks and its load balancer. `rails` is the space that the networks' lines need
+ * beside them. A card that is too low for two rows has the load balancer before the tasks, if it is wide enough.
+ */
 function divided(body: Box, rails: number, isSideways: boolean): [tasks: Box, balancer?: Box] {
   const { row, titled, widthOnSide, besideFrom, gap } = BALANCER;
   const { height: line } = TILE_SIZES.line;

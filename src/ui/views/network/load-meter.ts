@@ -29,7 +29,7 @@ export class LoadMeter {
 
   #ratesOf({ id, byContainer }: LoadView, now: Micros): Map<string, number> {
     let samples = this.#samples.get(id) ?? [];
-    // Time went backwards: a new cluster or an earlier moment is shown.
+    // Time went backwards: a new cluster or an earlier time is shown.
     if ((samples.at(-1)?.at ?? 0) > now) samples = [];
     if (samples.at(-1)?.at !== now) samples = [...samples, { at: now, byContainer }];
     // The measurement starts at the newest sample that is at least a second old.
@@ -51,6 +51,6 @@ export class LoadMeter {
   }
 }
 
-/** `12/s`, `0.4/s`. */
+/** Formats a rate as `12/s` or `0.4/s`. */
 export const rateText = (perSecond: number): string =>
   `${perSecond >= 9.5 ? Math.round(perSecond) : Number(perSecond.toFixed(1))}/s`;

@@ -1,4 +1,7 @@
-/** The mechanisms that a packet meets, from the DNS lookup to the task, each with its real addresses. */
+/**
+ * Describes the mechanisms that a packet meets, from the DNS lookup to the task, each with its real addresses. They are
+ * the labels of the packet diagram.
+ */
 
 import { t } from '@lingui/core/macro';
 import { addressOf } from '../../../diagnosis/requests/names.ts';
@@ -15,7 +18,7 @@ export interface Mechanism {
   title: string;
   /** One name or address is turned into others. */
   change?: { from: string; to: readonly string[]; isError?: boolean };
-  /** A detail that the story's captions leave out. */
+  /** A tooltip with a detail that the captions leave out. */
   hint?: string;
 }
 

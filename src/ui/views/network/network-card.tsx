@@ -1,4 +1,7 @@
-/** A node's card in the Network view, with its address or the leader's wrong belief, the numbers of the user's requests, and its ports. */
+/**
+ * Draws a node's card in the Network view, and its published ports. Above the card stands its address, or what the
+ * leader wrongly believes about it. Its tasks show the numbers of the user's requests.
+ */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { CallMarks, callMarksWidth } from '../canvas/backends/backend-list.tsx';
@@ -72,7 +75,7 @@ export function NetworkCard({ card, layout, calls, canKill, isFollowed, hasAddre
   );
 }
 
-/** A click sends a request to the port. */
+/** A published port of a node. A click sends a request to it. */
 export function NetworkPort(props: { card: Card; port: PlacedPort; canSend: boolean; isPassed: boolean }): JSX.Element {
   const { card, canSend, isPassed } = props;
   const sendRequest = useSendRequest();

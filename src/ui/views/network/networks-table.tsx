@@ -1,4 +1,4 @@
-/** Shows every overlay network node by node: the containers on it, each node's load balancers, the traffic, and the state of gossip. */
+/** The table of overlay networks by node, with their containers, load balancers, traffic and state of gossip. */
 import { plural, t } from '@lingui/core/macro';
 import { Split } from 'lucide-react';
 import { type JSX, type RefObject, useLayoutEffect, useState } from 'react';
@@ -143,7 +143,9 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
   );
 }
 
-/** Returns a ref for the table's scroller, and whether the cells of each row are stacked because the columns do not fit. */
+/**
+ * Returns a ref for the table's scroller, and whether the cells of each row are stacked because the columns do not fit.
+ */
 function useStacking(columns: number): [RefObject<HTMLDivElement | null>, boolean] {
   const [scroller, { width }] = useElementSize<HTMLDivElement>();
   const [tooWide, setTooWide] = useState({ columns: 0, width: 0 });
@@ -212,7 +214,7 @@ function NodeProblems(props: { snapshot: Snapshot; machine: MachineView; loads: 
 interface MembersProps {
   snapshot: Snapshot;
   network: string;
-  /** Names the network where the table has no columns. */
+  /** This label names the network when the table has no columns. */
   label: JSX.Element;
   balancers: readonly BalancerView[];
   endpoints: readonly EndpointView[];
@@ -312,7 +314,7 @@ function Status({ snapshot }: { snapshot: Snapshot }) {
   const gaps = gapSentences(snapshot);
   const gossip = gaps.length > 0 ? gaps : membershipSentences(snapshot.network?.gossip ?? []);
   return (
-    <div className="flex flex-none flex-wrap justify-between gap-x-6 border-t border-line px-4 py-0.5 text-caption text-t2">
+    <div className="flex-none border-t border-line px-4 py-0.5 text-caption text-t2">
       <p className={gaps.length > 0 ? 'text-danger' : ''}>
         <b>{t`Gossip:`}</b> {gossip.slice(0, MAX_GOSSIP_SENTENCES).join(' ')}
         {gossip.length > MAX_GOSSIP_SENTENCES && ' …'}

@@ -1,4 +1,4 @@
-/** The picture shows the nodes as they are now, so the path of an earlier request may no longer be possible. */
+/** Detects a request whose path is no longer possible. The view shows the present, so it leaves such a path out. */
 import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { machineNamed } from '../../state/rows.ts';

@@ -1,4 +1,4 @@
-/** Collects what the packet picture shows: a request's first packet, or the packet of a story's current step. */
+/** Collects the packet diagram's data: a request's first packet, or that of a followed request's current step. */
 import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { PacketHeader } from '../../../protocol/network-view.ts';
 import type { RequestStep, StepKind } from '../../../protocol/request-story.ts';
@@ -23,7 +23,7 @@ export interface PacketModel {
   /** The packet while it stays on one node, with the addresses that the step has replaced. */
   local: { after: PacketHeader; before?: PacketHeader } | null;
   failed: MechanismId | undefined;
-  /** The mechanisms that the current step passes in turn. There are none at rest. */
+  /** The mechanisms that the current step passes in turn. There are none unless the request is followed. */
   current: readonly MechanismId[];
 }
 
@@ -60,7 +60,10 @@ function passedIn({ kind }: RequestStep, ids: readonly MechanismId[], failed?: M
   return ids.includes('bridge') ? ['bridge'] : ids.filter((id) => id !== 'dns').slice(-1);
 }
 
-/** The middle one of three has half of the step's time, as a packet rests half-way in the other pictures. */
+/**
+ * Returns the mechanism that the packet is at, at time `ms`. The middle one of three gets half of the step's time,
+ * because a packet rests half-way in the other views too.
+ */
 export function mechanismAt(
   { current }: PacketModel,
   { startMs, endMs }: RequestStep,

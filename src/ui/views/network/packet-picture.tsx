@@ -1,6 +1,6 @@
 /**
- * The second depth: two hosts and the wire between them. The packet is drawn at each place that it has reached, and its outer frame on the
- * wire, or where the story has taken it.
+ * The Network view's second level of detail: two hosts and the wire between them. The packet's headers are drawn at
+ * each place that it has reached. Its outer VXLAN frame is drawn on the wire, or wherever a followed packet is now.
  */
 import { t } from '@lingui/core/macro';
 import { ArrowRight, X } from 'lucide-react';

@@ -1,4 +1,4 @@
-/** The followed packet's label, for the depths in which no labelled packet moves. */
+/** Names the followed packet in the heading, at the levels of detail in which no labelled packet moves. */
 import type { JSX } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Followed } from '../../state/followed.ts';

@@ -1,4 +1,4 @@
-/** The first level: the Overview's columns with each node's load balancer, and the numbered path of one request. */
+/** Draws the Network view's nodes with their tasks and load balancers, and the numbered path of one request. */
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -24,7 +24,7 @@ import type { Layout } from './layout.ts';
 import { NetworkCard, NetworkPort } from './network-card.tsx';
 import type { Subject } from './subject.ts';
 
-/** The lane above the cards has the tray of pending tasks at this distance from them, if the controls leave room. */
+/** The tray of pending tasks stands `above` pixels over the cards, unless the controls, up to `from`, are there. */
 const TRAY = { above: 44, from: 30 } as const;
 
 interface Props {
@@ -109,7 +109,7 @@ export function Picture({ snapshot, layout, subject, zoom, canSend }: Props): JS
   );
 }
 
-/** Returns the boxes that hold words, which the request's numbers and label keep off. */
+/** Returns the boxes that hold text, which the request's numbers and label must not cover. */
 function writtenBoxes({ cards, names }: Layout): Box[] {
   return [...cards.values()]
     .flatMap(({ box, head, tiles, ports, balancer }) => [

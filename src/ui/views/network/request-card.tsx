@@ -1,4 +1,4 @@
-/** Fills the sidebar: the request with the steps that the picture numbers, and the client at the start of its line. */
+/** The two cards of the Network view's sidebar: the request with its numbered steps, and the client that sent it. */
 import { t } from '@lingui/core/macro';
 import { Laptop, X } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
@@ -22,12 +22,12 @@ interface Props {
 }
 
 interface CardProps extends Props {
-  /** How much it has room for. */
+  /** The amount of detail that the card has space for. */
   tells: 'outcome' | 'steps' | 'details';
   children: ReactNode;
 }
 
-/** While a request is followed, the caption and the time bar tell its steps. */
+/** Lists the request's steps, unless it is followed: then the caption and the time bar narrate them. */
 export function RequestCard({ snapshot, subject, tells, children }: CardProps): JSX.Element {
   const { drawn, route, source } = subject;
   const notes = route && endNotes(route);

@@ -28,7 +28,7 @@ import type { Subject } from './subject.ts';
 const MAX_LISTED_REQUESTS = 40;
 const MAX_LISTED_NODES = 50;
 
-/** From the first width on, the row fits into the free lane above the cards. From the second on, every control has its label. */
+/** From the width `fits` on, the row fits above the cards. From `labelled` on, every control has its label. */
 const ROW = { fits: 700, labelled: 980 } as const;
 
 interface Props {
@@ -48,7 +48,7 @@ export function Controls(props: Props): JSX.Element {
   const isInLane = depth === 'route' && stage.width >= ROW.fits && stage.picture.width >= stage.picture.height;
   return (
     <div
-      // It would take much of a phone's figure, in which the step has chosen already.
+      // The row would fill much of a lesson's figure on a phone, and the lesson has chosen the level already.
       hidden={isPhone && isLessonFigure}
       className={`z-10 flex flex-none flex-wrap items-center justify-end pr-3.5 phone:order-1 phone:px-2! phone:py-0.5 ${isInLane ? 'absolute inset-x-0 top-0' : ''}`}
       style={{ paddingLeft: sidebarWidth(stage.width).margin }}
@@ -165,7 +165,7 @@ interface PickerProps {
 function RequestPicker(props: PickerProps): JSX.Element {
   const { shown, openedAt, isIconOnly } = props;
   const canFollow = useCanFollow();
-  // The snapshot of a story's step lacks the requests that came later.
+  // We keep the last live snapshot, because that of a followed request's step lacks the requests that came later.
   const atRest = useRef(props.snapshot);
   useEffect(() => {
     if (!props.snapshot.followed) atRest.current = props.snapshot;

@@ -1,4 +1,4 @@
-/** Divides a request that is not followed into the steps of one that is, so that both are drawn alike. */
+/** Converts a recorded request into the steps of a followed one, so that the same code draws both. */
 import { containerName } from '../../../diagnosis/requests/names.ts';
 import { requestSteps } from '../../../diagnosis/requests/request-steps.ts';
 import type { Route, Via } from '../../../diagnosis/requests/route.ts';
@@ -9,7 +9,7 @@ import { type Followed, followedAt } from '../../state/followed.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { dropIn } from '../canvas/request/step-labels.ts';
 
-/** Returns the request at its recap. */
+/** Returns the request at its last step, the recap, in which its whole path is drawn. */
 export function restingRequest(snapshot: Snapshot, { flow, status, via }: Route): Followed {
   // A connection that has carried several requests is drawn by its first packet.
   const delivered = flow.hops.findIndex(({ way, result }) => way === 'out' && result === 'delivered');

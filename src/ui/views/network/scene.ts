@@ -1,4 +1,7 @@
-/** Describes the picture: the Overview's nodes and tasks, with the load balancers and addresses of the subject's service. */
+/**
+ * Builds the model that the Network view lays out: the nodes and their tasks, with the load balancers and addresses of
+ * the service that the shown request is for.
+ */
 import type { AskedDrawings } from '../../../course/format/page-parts.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView, EndpointView } from '../../../protocol/network-view.ts';
@@ -59,7 +62,7 @@ export function sceneOf(snapshot: Snapshot, shown: Shown, subject: Subject, aske
   return { ...plan, nodes, pending: tiles.get(null) ?? [], network: overlay?.name ?? '', parties };
 }
 
-/** A service without a virtual IP has no load balancer. Its name stands for the addresses of all its tasks. */
+/** Returns the DNS records of a service without a virtual IP: the addresses of all its tasks. */
 export function dnsRecords(snapshot: Snapshot, { serviceId = '', network }: Subject): string[] {
   const endpoints = isUnbalanced(snapshot, serviceId) ? snapshot.network!.endpoints : [];
   return endpoints.flatMap((one) =>

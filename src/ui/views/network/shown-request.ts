@@ -1,6 +1,7 @@
 /**
- * Decides which request the Network view shows at rest, and at which depth. A request that the user sent stays until they send or pick
- * another; only before that does the view show samples of the background traffic.
+ * Holds the Network view's level of detail, and decides which request it shows while none is followed. A request that
+ * the user sent stays until they send or pick another; only before that does the view show samples of the background
+ * traffic.
  */
 
 import { create } from 'zustand';
@@ -43,8 +44,8 @@ useCluster.subscribe(({ sessionNumber }, before) => {
 export const flowRef = (flow: Pick<FlowView, 'id'>): ObjectRef => `flow:${flow.id}`;
 
 /**
- * Returns the traced request to show, or null if the view should show the sample of the background traffic. The newest gives way to a
- * call that its server made, if that `isAsked`.
+ * Returns the user's request to show, or null for the sample of the background traffic. The newest request gives way to
+ * a call that its server made, if `isAsked` accepts that call.
  */
 export function shownFlow(
   network: NetworkView | undefined,
@@ -62,7 +63,7 @@ export function shownFlow(
   return flows.find(({ id }) => id === picked.id) ?? newest;
 }
 
-/** Sorts the requests that have hops, newest first. Each is followed by the requests that its server made in order to answer it. */
+/** Sorts the requests that have hops, newest first. Each is followed by the calls that its server made for it. */
 export function newestFirst(flows: readonly FlowView[]): FlowView[] {
   const started = flows.filter((flow) => flow.hops.length > 0);
   const ids = new Set(started.map(({ id }) => id));

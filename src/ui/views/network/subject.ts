@@ -1,4 +1,6 @@
-/** Chooses the view's subject: one request, and the service, port and network that go with it. */
+/**
+ * Chooses what the Network view is about (its subject): one request, and the service, port and network that go with it.
+ */
 import { addressOf } from '../../../diagnosis/requests/names.ts';
 import { isOutdated, type Route, routeOf } from '../../../diagnosis/requests/route.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
@@ -15,7 +17,7 @@ import { isOvertaken } from './overtaken.ts';
 import { restingRequest } from './resting-request.ts';
 import { type PickedRequest, shownFlow } from './shown-request.ts';
 
-/** Everything besides the snapshot that has a say. */
+/** The inputs to the choice, besides the snapshot. */
 export interface Choices {
   followed?: Followed | null;
   selection?: ObjectRef | null;
@@ -36,13 +38,18 @@ export interface Choices {
 
 export interface Subject {
   route: Route | null;
-  /** `copy`: it was typed in paused time, and so has no events. */
+  /**
+   * Where the request comes from. The user sent a `traced` one. A `copy` was typed in paused time and ran in a copy of
+   * the cluster, so it has no events.
+   */
   source: 'followed' | 'copy' | 'traced' | 'background' | 'none';
-  /** Says why its path is not drawn: its task has `ended`, or a node or link on it has `failed`. */
+  /** The reason that its path is not drawn: its task has `ended`, or a node or link on it has `failed`. */
   lapse: 'ended' | 'failed' | null;
   /** The request to draw, at its current step. */
   drawn: Followed | null;
-  /** The service whose load balancers are drawn, and the name of their network. Without a manager, only its id is known. */
+  /**
+   * The service whose load balancers are drawn, and the name of their network. Without a manager, only its id is known.
+   */
   serviceId: string | undefined;
   network: string | undefined;
   ports: PublishedPort[];
@@ -116,7 +123,7 @@ export function isCaptionBusy({ story }: Snapshot): boolean {
   return Boolean(phase) && phase !== 'recap' && phase !== 'still-serving';
 }
 
-/** Unless the user asks for it, an old path would suggest that requests still take it. */
+/** Returns true if the user asked for this request. Only then is its path drawn even if it is outdated. */
 function isChosen({ flow }: Route, source: Subject['source'], { selection, picked, isStudied }: Choices): boolean {
   const isAsked = selection?.startsWith('flow:') || picked?.id === flow.id;
   return source === 'followed' || source === 'copy' || Boolean(isStudied || isAsked);

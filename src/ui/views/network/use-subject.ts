@@ -1,4 +1,6 @@
-/** Collects the choices from the page's state, and hands them to `subjectOf`. */
+/**
+ * The hook that gives the Network view its subject. It reads the user's choices from the stores and calls `subjectOf`.
+ */
 import { useState } from 'react';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -32,13 +34,15 @@ export function useSubject(snapshot: Snapshot, services: readonly ServiceView[],
   });
 }
 
-/** A lookup by itself has no route to recap, so its one step stays. */
+/** Returns the followed request. A DNS lookup by itself has no route to recap, so it stays at its only step. */
 function useShownStep(): Followed | null {
   const followed = useFollowed();
   return followed?.exchange.kind === 'lookup' ? followedAt(followed.story, 0) : followed;
 }
 
-/** Returns the latest sample of the background traffic. While `isHeld` the same one stays, so that it can be studied. */
+/**
+ * Returns the latest sample of the background traffic. While `isHeld` the same one stays, so that it can be studied.
+ */
 function useSample({ network, now }: Snapshot, isHeld: boolean): FlowView | null {
   const sessionNumber = useCluster((state) => state.sessionNumber);
   const latest = network?.sample && network.sample.openedAt <= now ? network.sample : null;
