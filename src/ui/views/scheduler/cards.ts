@@ -1,4 +1,7 @@
-/** Divides each card between its tasks and the verdict, which stands below them, or beside them in a picture on its side. */
+/**
+ * Lays out the nodes' cards in the Scheduler view. Each is divided between its tasks and the scheduler's verdict on the
+ * node, which stands below them, or beside them if the nodes are rows.
+ */
 import type { Box } from '../../state/geometry.ts';
 import { type Ruler, rulerOf } from '../canvas/fit-words.ts';
 import type { Measure } from '../canvas/geometry.ts';
@@ -8,13 +11,13 @@ import type { Frame } from '../parts/columns/frame.ts';
 import { SMALL_TYPE } from '../parts/sizes.ts';
 import type { Scene, SceneNode } from './scene.ts';
 
-/** Its boxes count from the card's corner, except for `box`. */
+/** A node's card. `box` is its position in the diagram, and its other boxes are relative to that. */
 export interface Card extends Pick<FilledRoom, 'tiles' | 'headings'> {
   node: SceneNode;
   box: Box;
   head: CardHead;
   foot: Box;
-  /** Each is empty if none of its wordings fits. */
+  /** The texts of the verdict. Each is empty if none of its wordings fits. */
   words: Record<'title' | 'belief' | 'reason', string>;
 }
 
@@ -50,7 +53,7 @@ export function cardsOf({ nodes, subject }: Scene, { boxes, form, isSideways }: 
   });
 }
 
-/** The title has the first claim on the lines, then the leader's belief, and then the reason. */
+/** Picks the longest wordings that fit: first the title, then the leader's belief about the node, then the reason. */
 function wordsIn(
   { verdict, belief }: SceneNode,
   width: number,
@@ -74,7 +77,7 @@ function wordsIn(
   return { words, height: used * FOOT_LINE };
 }
 
-/** Returns infinity if a single word is too wide. */
+/** Returns the number of lines that a text wraps to, or infinity if a single word is too wide. */
 function lineCount(text: string, width: number, ruler: Ruler): number {
   let [count, line] = [1, ''];
   for (const word of text.split(' ')) {

@@ -1,4 +1,6 @@
-/** Steps through the scheduler's decisions without moving the playhead. */
+/**
+ * The Previous and Next buttons that step through the scheduler's decisions without changing the time that is shown.
+ */
 import { t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight, LocateFixed } from 'lucide-react';
 import type { JSX } from 'react';

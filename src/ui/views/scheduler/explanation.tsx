@@ -1,4 +1,4 @@
-/** Fills the sidebar with the stages of the decision, or else with the rule that the next one will follow. */
+/** The Scheduler view's sidebar: the stages of the shown decision, or else the rule that the next will follow. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';

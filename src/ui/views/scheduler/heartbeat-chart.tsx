@@ -1,4 +1,6 @@
-/** The heartbeats that each node's agent sends to its manager, and the countdown to Down for a node that misses them. */
+/**
+ * The heartbeats that each node's agent sends to its manager, and the countdown to Down for a node that misses them.
+ */
 import { t } from '@lingui/core/macro';
 import { Heart, HeartOff, X } from 'lucide-react';
 import { type JSX, useEffect } from 'react';

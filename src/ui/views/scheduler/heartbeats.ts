@@ -1,6 +1,6 @@
 /**
- * Lists the heartbeats that each agent sent, and those that the dispatcher missed. A node is marked Down after three missed
- * heartbeats, or six after an election. Source: SwarmKit `manager/dispatcher/dispatcher.go`.
+ * Lists the heartbeats that each agent sent, and those that the dispatcher missed. A node is marked Down after three
+ * missed heartbeats, or six after an election. Source: SwarmKit `manager/dispatcher/dispatcher.go`.
  */
 
 import { t } from '@lingui/core/macro';

@@ -1,4 +1,4 @@
-/** The frame of the details' tables, which have one row for each node. */
+/** The markup that the table of a decision and the table of reservations share. Both have one row for each node. */
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { objectProps } from '../canvas/objects/object-props.ts';

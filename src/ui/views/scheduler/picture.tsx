@@ -1,4 +1,4 @@
-/** Draws the nodes on the Overview's columns. Above them are the tasks that wait, and the arrow of the assignment. */
+/** Draws the Scheduler view's nodes, and above them the pending tasks and the arrow to the chosen node. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -99,8 +99,8 @@ export function Picture({ snapshot, shown, following, stage, corner }: Props): J
 }
 
 /**
- * The label stands above its target, because an arrow from above another node would seem to come from that one. If the lane has no
- * second line, it stays at the start of the first, and has no arrow across a wall.
+ * Places the label of the assignment above its target, because an arrow from above another node would seem to come from
+ * that one. Without space for a second line, it stays at the start of the first, and has no arrow across a partition.
  */
 function labelPlace(layout: Columns, usual: Box, target: Card | undefined): { label: Box; hasArrow: boolean } {
   if (!target) return { label: usual, hasArrow: false };
@@ -121,10 +121,8 @@ function arrowPath(frame: Frame, label: Box, { box, head: { badge } }: Card): st
     return `${point.x} ${point.y}`;
   };
   const start = label.y + label.h;
-  const [from, turn] = [
-    x < label.x + label.w - 8 ? x : label.x + top.w / 2 + ARROW_INSET,
-    Math.min(y - 8, (start + y) / 2),
-  ];
+  const from = x < label.x + label.w - 8 ? x : label.x + top.w / 2 + ARROW_INSET;
+  const turn = Math.min(y - 8, (start + y) / 2);
   const way = frame.isSideways ? `M${label.x + 8} ${start}V${x}` : `M${from} ${Math.min(start, turn)}V${turn}H${x}`;
   return `${way}L${at(x, y)}M${at(x - 5, y - 6)}L${at(x, y)}L${at(x + 5, y - 6)}`;
 }

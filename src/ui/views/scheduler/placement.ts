@@ -1,4 +1,7 @@
-/** Reads a scheduling decision as its four stages: pending, filter, rank and assign. */
+/**
+ * Converts the event of a scheduling decision into a `Placement`, and writes the sentences for its four stages:
+ * pending, filter, rank and assign.
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import {
@@ -52,12 +55,12 @@ export interface Placement {
   requirements: readonly string[];
   /** The filters that apply to the task, in the scheduler's order. */
   filters: readonly string[];
-  /** Those of them that ruled out nodes. */
+  /** The filters that ruled out at least one node, with their counts. */
   funnel: readonly FilterResult[];
   eligible: number;
-  /** The nodes that earlier tasks of the same batch had filled. */
+  /** The number of nodes that earlier tasks of the same batch had filled. */
   filled: number;
-  /** The nodes that were checked; 0 if the trace does not tell. */
+  /** The number of nodes that were checked, or 0 if the event does not record it. */
   total: number;
   /** The best eligible nodes, in order. The trace keeps eight at most. */
   ranked: readonly RankedNode[];
@@ -117,8 +120,8 @@ export function funnelOf({ kind, data }: Decision): FilterResult[] {
 }
 
 /**
- * Returns the host of the task that the decision's task was created to replace. A row's `successor` cannot tell, because every earlier
- * task of a slot has the newest one as its successor.
+ * Returns the host of the task that the decision's task was created to replace. A row's `successor` cannot tell,
+ * because every earlier task of a slot has the newest one as its successor.
  */
 export function replacedHost(decision: Decision, events: readonly TraceEvent[], snapshot: Snapshot): string | null {
   const id = objectId(decision.objects, 'task');
@@ -127,7 +130,7 @@ export function replacedHost(decision: Decision, events: readonly TraceEvent[], 
   return reason?.code === 'replaces' ? (taskWithId(snapshot, reason.task)?.machine ?? null) : null;
 }
 
-/** A task for which the scheduler found no node may since have found one, or have been removed. */
+/** Returns the decision's heading. A task that found no node may since have found one, or have been removed. */
 export function headingText({ isPreassigned, task, chosen }: Placement, isPending: boolean): string {
   if (chosen !== null) return t`Why ${task} went to ${chosen}`;
   if (!isPending) return t`Why ${task} had to wait`;

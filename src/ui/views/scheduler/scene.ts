@@ -1,4 +1,6 @@
-/** Describes the picture: the Overview's nodes and tasks, and the scheduler's verdict on each node. */
+/**
+ * Builds the model that the Scheduler view draws: the nodes with their tasks, and the scheduler's verdict on each node.
+ */
 
 import { t } from '@lingui/core/macro';
 import type { AskedDrawings } from '../../../course/format/page-parts.ts';
@@ -53,7 +55,7 @@ export function sceneOf(snapshot: Snapshot, shown: Shown, told: Told, asked: Ask
   };
 }
 
-/** Tells the picks that had been made at the subject's stage, by task, from the tasks that were placed afterwards. */
+/** Splits the tasks at the shown stage: `picks` has the nodes of those assigned by then, `isLater` the rest. */
 function splitAt(
   snapshot: Snapshot,
   { subject, decisions }: Told,
@@ -86,7 +88,7 @@ function presentLoad({ name, notes }: ColumnNode, snapshot: Snapshot): Verdict |
     : { standing: 'none', titles: [], reasons };
 }
 
-/** Reduces a large cluster to the `count` nodes that tell most: the chosen one, one for each filter, and then the best of the rest. */
+/** Reduces a large cluster to `count` nodes: the chosen one, one for each filter, and the best of the rest. */
 export function excerptOf(snapshot: Snapshot, shown: Shown, placement: Placement | null, count: number): Shown {
   const { chosen, funnel = [], rejected = [], ranked = [] } = placement ?? {};
   const examples = funnel.map(({ filter }) => rejected.find((one) => one.filter === filter)?.node);

@@ -1,4 +1,4 @@
-/** The Scheduler view: a decision on the Overview's columns, or under Details its figures beside the history of the tasks. */
+/** The Scheduler view draws one decision on the nodes or, under Details, shows its table and the task history. */
 import './scheduler.css';
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useState } from 'react';
@@ -31,7 +31,7 @@ import { useSubject } from './use-subject.ts';
 const TWO_COLUMNS = 880;
 /** In a narrower stage, the controls have shorter labels. */
 const ROOMY_FROM = 1150;
-/** The controls keep this distance from the right edge, and a greater one while the Tools button shows a broken invariant there. */
+/** The controls' distance from the right edge. It grows while the Tools button shows a broken invariant there. */
 const CORNER = { usual: 14, besideTools: 44 } as const;
 
 export default function SchedulerView(): JSX.Element | null {

@@ -1,6 +1,6 @@
 /**
- * Arranges a service's tasks in lanes: one per slot, or one per node for a global service. Each task is a bar of the states that
- * it went through, built from the trace, or from the snapshot where the trace no longer reaches back.
+ * Arranges a service's tasks in lanes: one per slot, or one per node for a global service. Each task is a bar of the
+ * states that it went through, built from the trace, or from the snapshot where the trace no longer reaches back.
  */
 
 import { t } from '@lingui/core/macro';
@@ -97,7 +97,9 @@ export function firstSlots(
   return total > most ? { slots, total } : null;
 }
 
-/** Returns the lanes of a service from the time `from` on, of all slots or the given ones. `events` must be in order. */
+/**
+ * Returns the lanes of a service from the time `from` on, of all slots or the given ones. `events` must be in order.
+ */
 export function slotLanes(
   snapshot: Pick<Snapshot, 'tasks'>,
   service: ServiceView,
@@ -138,7 +140,9 @@ export function slotLanes(
   };
 }
 
-/** Follows the version of a service's tasks over time. A new task template begins one, and a rollback returns to one. */
+/**
+ * Follows the version of a service's tasks over time. A new task template begins one, and a rollback returns to one.
+ */
 class Versions {
   readonly #changes: { at: Micros; version: number }[] = [];
   #current = 0;

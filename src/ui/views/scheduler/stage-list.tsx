@@ -1,4 +1,6 @@
-/** Lists the four stages of a decision, with each filter that ruled out a node. A click shows the picture at that point. */
+/**
+ * Lists the four stages of a decision, with each filter that ruled out a node. A click shows the diagram at that stage.
+ */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { assignText, filterText, type Placement, pendingText, rankText } from './placement.ts';

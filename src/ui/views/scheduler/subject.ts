@@ -1,6 +1,7 @@
 /**
- * Chooses the decision that the view explains at the playhead. A decision is shown unasked only while it still describes the
- * cluster, and no request is followed. Otherwise the view shows the present.
+ * Chooses the decision that the Scheduler view explains (its subject). Unless the user picks one, a decision is shown
+ * only while it still describes the cluster and no request is followed. Otherwise the view shows the nodes as they are
+ * now.
  */
 
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
@@ -30,7 +31,9 @@ export interface Subject {
 export const isDecision = (event: TraceEvent): event is Decision =>
   event.kind === 'scheduler.decision' || event.kind === 'scheduler.unfit';
 
-/** A large batch traces only its first decisions in detail. */
+/**
+ * Returns true if a decision has enough detail to be drawn. A large batch records that only for its first decisions.
+ */
 export const isDrawable = (event: TraceEvent): event is Decision =>
   event.kind === 'scheduler.unfit'
     ? event.data.refused !== undefined
@@ -42,7 +45,7 @@ export const isWaiting = (task: TaskView): boolean =>
 export const taskOfDecision = (snapshot: Snapshot, { objects }: Decision): TaskView | undefined =>
   taskWithId(snapshot, objectId(objects, 'task'));
 
-/** Returns the decision for which time is slowed, at the stage that the playhead has reached. */
+/** Returns the decision that is playing in slow motion, at the stage that it has reached. */
 export function turnAt({ highlights, now }: Snapshot, decisions: readonly Decision[]): Subject | null {
   const turn = highlights?.find(({ topic }) => topic === 'decision');
   const decision = turn && decisions.findLast(({ id }) => id === turn.id);
@@ -53,7 +56,10 @@ export function turnAt({ highlights, now }: Snapshot, decisions: readonly Decisi
   return { decision, stage, filtersApplied: 1 + Math.floor((progress % 1) * funnelOf(decision).length) };
 }
 
-/** Returns the decisions that the arrows step through: those of the whole story if `shown` is one of them, and otherwise all. */
+/**
+ * Returns the decisions that the arrows step through: those of the change that the caption narrates (its story) if
+ * `shown` is one of them, and otherwise all.
+ */
 export function reachableDecisions(
   { story }: Snapshot,
   all: readonly Decision[],
@@ -63,7 +69,10 @@ export function reachableDecisions(
   return shown && shown.id > since ? all.filter(({ id }) => id > since) : all;
 }
 
-/** `decisions` are those of `events` that can be drawn. The task that the caption names comes first, then one without a node. */
+/**
+ * Returns the decision to show by default, or null. `decisions` are those of `events` that can be drawn. The task that
+ * the caption names comes first, then one without a node.
+ */
 export function currentDecision(
   snapshot: Snapshot,
   events: readonly TraceEvent[],
@@ -103,7 +112,7 @@ function taskInCaption(snapshot: Snapshot): TaskView | undefined {
   return name ? snapshot.tasks.find((task) => taskName(task) === name && !isWantedDown(task)) : undefined;
 }
 
-/** Returns true if the picture of the decision, taken for the present, would mislead. */
+/** Returns true if the cluster has changed so much that the decision would mislead if it were taken for the present. */
 export function isOutdated(decision: Decision, snapshot: Snapshot, events: readonly TraceEvent[]): boolean {
   const task = taskOfDecision(snapshot, decision);
   if (!task || isWantedDown(task)) return true;

@@ -32,7 +32,7 @@ const PHASE_MARKS: Partial<Record<Phase, string>> = {
   stopping: 'bg-[linear-gradient(to_top_right,var(--stripe)_50%,transparent_50%)]',
 };
 
-/** Paints a phase as a task's square is painted. A bar may have no room for words, so a start and a stop each get a mark of their own. */
+/** Paints a phase like a task's square. Starting and stopping get marks, as a bar may have no space for text. */
 function PhaseBox(props: { phase: Phase; hueIndex: number; outdated?: boolean } & ComponentProps<'div'>): JSX.Element {
   const { phase, hueIndex, outdated, className, style, ...rest } = props;
   const paint = useTaskStyle({ look: LOOKS[phase], hueIndex, outdated }, 'square');
@@ -56,7 +56,7 @@ function EndMark({ state, className = '' }: { state: TaskStateName; className?: 
   return <Icon size={14} strokeWidth={3} aria-hidden="true" className={`${colors} ${className}`} />;
 }
 
-/** Joins neighbouring stretches of one phase, which keep the later state unless it was only a short end. */
+/** Joins neighbouring segments of one phase. The result has the later state, unless that was the shorter one. */
 function mergePhases(stretches: readonly Stretch[]): Stretch[] {
   const merged: Stretch[] = [];
   for (const stretch of stretches) {

@@ -1,4 +1,4 @@
-/** The scale of a time axis. */
+/** Chooses the distance between the ticks of a time axis. */
 import type { Micros } from '../../../protocol/events.ts';
 
 const ROUND_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 3600, 7200, 18_000, 36_000];

@@ -16,7 +16,7 @@ export interface TimeWindow {
 const SHORTEST: Micros = 12e6;
 const USUAL: Micros = 60e6;
 
-/** The window ends now. It widens at high speed, so that bars do not rush past, and to keep `kept` in sight with what led up to it. */
+/** Returns a window that ends now. It widens at high speed, and to show the time `kept` and what led up to it. */
 export function useTimeWindow(width: number, kept: Micros = Infinity): TimeWindow {
   const [now, setNow] = useState(virtualNow);
   useEffect(() => onTick(() => setNow(virtualNow())), []);

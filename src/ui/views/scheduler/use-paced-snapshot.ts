@@ -1,4 +1,6 @@
-/** Follows the snapshot, but only a few times a second in a cluster with many tasks, whose tiles take long to lay out. */
+/**
+ * Follows the snapshot, but only a few times a second in a cluster with many tasks, whose tiles take long to lay out.
+ */
 import { useEffect, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';

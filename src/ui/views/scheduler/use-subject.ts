@@ -1,4 +1,7 @@
-/** Combines the playhead's decision with what the user or a lesson has chosen. A choice lasts until the story moves on. */
+/**
+ * The hook that gives the Scheduler view its decision: the current one, unless the user or a lesson has chosen another.
+ * A choice lasts until the caption moves on.
+ */
 import { t } from '@lingui/core/macro';
 import { useEffect, useMemo, useState } from 'react';
 import type { Decision } from '../../../diagnosis/facts/decision-figures.ts';
@@ -34,20 +37,20 @@ export interface Following {
   isPending: boolean;
   /** The host of the task that the subject's task replaces. */
   replacedOn: string | null;
-  /** The user has chosen another decision than the playhead's. */
+  /** The user has chosen another decision than the current one. */
   isChosen: boolean;
   isPast: boolean;
-  /** The decision is shown as a whole, and the playhead has left it behind. */
+  /** The decision has been made, and is no longer playing in slow motion. */
   isOver: boolean;
   /** The service that was last chosen. The task history stays on it. */
   serviceId: string | null;
-  /** Takes a service, a task or a decision's event. Null follows the playhead again. */
+  /** Shows the decision of a service, a task or an event. Null returns to the current decision. */
   choose(ref: ObjectRef | null, stage?: Stage, filtersApplied?: number): void;
 }
 
 interface Choice extends Omit<Subject, 'decision'> {
   ref: ObjectRef;
-  /** The playhead's turn and the number of events when it was made. */
+  /** The view's state and the number of events when the choice was made. It expires when either moves on. */
   moment: string;
   after: number;
 }
@@ -83,7 +86,7 @@ export function useSubject(snapshot: Snapshot): Following {
   const [firstSelection] = useState(selection);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new selection is a choice.
   useEffect(() => {
-    // A selection that was left over from another view does not hide the story.
+    // A selection that was left over from another view does not hide what the caption narrates.
     const isLeftOver = selection === firstSelection && (followed || (story && story.phase.is !== 'recap'));
     if (selection && !isLeftOver && serviceOf(selection, snapshot, all)) choose(selection);
   }, [selection]);
@@ -91,11 +94,10 @@ export function useSubject(snapshot: Snapshot): Following {
   const isMeant = ({ id, objects }: Decision): boolean =>
     choice !== null && (choice.ref === `event:${id}` || objects.includes(choice.ref));
   const chosen = choice && (traced.findLast(isMeant) ?? all.findLast(isMeant));
-  const subject: Subject | null = choice
-    ? chosen
-      ? { decision: chosen, stage: choice.stage, filtersApplied: choice.filtersApplied }
-      : null
-    : (turn ?? (current && { decision: current, stage: 'assign' }));
+  const byChoice =
+    choice && chosen ? { decision: chosen, stage: choice.stage, filtersApplied: choice.filtersApplied } : null;
+  const byDefault: Subject | null = turn ?? (current && { decision: current, stage: 'assign' });
+  const subject: Subject | null = choice ? byChoice : byDefault;
   const isChosen = choice !== null && chosen !== current;
   const decision = subject?.decision;
   const task = decision && taskOfDecision(snapshot, decision);

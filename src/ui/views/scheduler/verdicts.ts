@@ -1,4 +1,7 @@
-/** Words what the scheduler made of each node. Every figure comes from the recorded decision, and none from the present tasks. */
+/**
+ * Writes the verdict on each node's card: why the scheduler chose, outranked or rejected it. Every count comes from the
+ * recorded decision, and none from the present tasks.
+ */
 import { plural, t } from '@lingui/core/macro';
 import { MAX_FAILURES, TRACED_NODES } from '../../../protocol/scheduler-limits.ts';
 import type { NodeView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -9,7 +12,7 @@ import type { Subject } from './subject.ts';
 export interface Verdict {
   /** A `contender` is compared with the chosen node by its total. One that is `outranked` has lost before that. */
   standing: 'chosen' | 'contender' | 'outranked' | 'rejected' | 'silent' | 'none';
-  /** Both lists hold wordings, longest first. */
+  /** `titles` and `reasons` each hold alternative wordings, longest first. The card takes the first that fits. */
   titles: string[];
   reasons: string[];
   /** The tooltip has this in place of a title. */
@@ -18,7 +21,7 @@ export interface Verdict {
 
 export const countText = (count: number): string => plural(count, { one: '# task', other: '# tasks' });
 
-/** Returns a function that gives a host's verdict at the subject's stage, or null if the recording says nothing certain about it. */
+/** Returns a function that gives a host's verdict at the shown stage, or null if the event leaves it uncertain. */
 export function verdictsOf(
   placement: Placement,
   subject: Subject,
@@ -94,7 +97,7 @@ function compared(rank: RankedNode, { ranked, chosen, decidedBy, service }: Plac
   return { standing: 'contender', titles: [allTasks > winner.allTasks ? t`More in total` : t`Tied`, t`Not chosen`] };
 }
 
-/** Once the task is assigned, the counts are in the past tense, because the card may show more tasks. */
+/** Words a node's task counts. After the assignment they are in the past tense, as the card may show more tasks. */
 function figuresOf(
   { serviceTasks: own, allTasks: total }: RankedNode,
   { service }: Placement,
