@@ -1,4 +1,4 @@
-/** Shows every overlay network node by node: the containers on it, each node's load balancers, the traffic, and the state of gossip. */
+/** The table of overlay networks by node, with their containers, load balancers, traffic and state of gossip. */
 import { plural, t } from '@lingui/core/macro';
 import { Split } from 'lucide-react';
 import { type JSX, type RefObject, useLayoutEffect, useState } from 'react';
@@ -23,9 +23,9 @@ import { useNetworkColour } from '../canvas/request/network-colour.ts';
 import { openPorts } from '../canvas/request/published-ports.ts';
 import { conditionOn, troubleWord } from '../canvas/task-condition.ts';
 import { useShortNames } from '../canvas/task-names.ts';
+import { useHighlight } from '../parts/highlight.ts';
 import { useTaskStyle } from '../parts/task-style.ts';
 import { gapSentences, membershipSentences } from './gossip-text.ts';
-import { useHighlight } from './highlight.ts';
 import { LoadMeter, rateText } from './load-meter.ts';
 
 const REFRESH_MS = 400;
@@ -33,6 +33,7 @@ const MAX_NODES = 50;
 const MAX_CONTAINERS = 24;
 const MAX_GOSSIP_SENTENCES = 3;
 const LEAST_COLUMNS_WIDTH = 728;
+const OUTLINE = 'outline-t1 data-highlight:outline-2 data-[highlight=hovered]:outline-line2';
 
 const readSnapshot = () => useCluster.getState().snapshot;
 
@@ -46,7 +47,6 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
   const snapshot = useThrottled(useCluster.subscribe, readSnapshot, REFRESH_MS);
   const [meter] = useState(() => new LoadMeter());
   const colorOf = useNetworkColour();
-  const highlight = useHighlight();
   const [scroller, isStacked] = useStacking(new Set(snapshot?.network?.overlays.map(({ name }) => name)).size);
   if (!snapshot?.network) return null;
   const { overlays, endpoints, balancers, loads } = snapshot.network;
@@ -83,13 +83,7 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
               <tr key={machine.name} className="border-t border-line align-top">
                 <th scope="row" className="py-1 pr-4 font-normal">
                   <div className="flex items-center gap-x-2 whitespace-nowrap @max-[1100px]:flex-wrap">
-                    <button
-                      type="button"
-                      {...objectProps(`machine:${machine.name}`)}
-                      className={`h-6 rounded-control text-lens font-bold phone:h-11 ${highlight(`machine:${machine.name}`)}`}
-                    >
-                      {machine.name}
-                    </button>
+                    <NodeButton name={machine.name} />
                     <span className="font-mono text-caption text-t2">{machine.address}</span>
                     {machine.power &&
                       ports.get(machine.name)?.map(({ port, protocol, mode }) => (
@@ -149,7 +143,9 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
   );
 }
 
-/** Returns a ref for the table's scroller, and whether the cells of each row are stacked because the columns do not fit. */
+/**
+ * Returns a ref for the table's scroller, and whether the cells of each row are stacked because the columns do not fit.
+ */
 function useStacking(columns: number): [RefObject<HTMLDivElement | null>, boolean] {
   const [scroller, { width }] = useElementSize<HTMLDivElement>();
   const [tooWide, setTooWide] = useState({ columns: 0, width: 0 });
@@ -159,6 +155,19 @@ function useStacking(columns: number): [RefObject<HTMLDivElement | null>, boolea
     if (element && !isStacked && element.scrollWidth > element.clientWidth) setTooWide({ columns, width });
   });
   return [scroller, isStacked];
+}
+
+function NodeButton({ name }: { name: string }): JSX.Element {
+  return (
+    <button
+      type="button"
+      {...objectProps(`machine:${name}`)}
+      data-highlight={useHighlight(`machine:${name}`)}
+      className={`h-6 rounded-control text-lens font-bold phone:h-11 ${OUTLINE}`}
+    >
+      {name}
+    </button>
+  );
 }
 
 function NetworkHeading({ overlay, color }: { overlay: OverlayView; color: string }) {
@@ -205,7 +214,7 @@ function NodeProblems(props: { snapshot: Snapshot; machine: MachineView; loads: 
 interface MembersProps {
   snapshot: Snapshot;
   network: string;
-  /** Names the network where the table has no columns. */
+  /** This label names the network when the table has no columns. */
   label: JSX.Element;
   balancers: readonly BalancerView[];
   endpoints: readonly EndpointView[];
@@ -236,7 +245,6 @@ function Member({ snapshot, network, endpoint, rates }: MemberProps): JSX.Elemen
   const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
   const condition = conditionOn(endpoint.machine, ref, snapshot);
   const hueIndex = serviceWithId(snapshot, endpoint.service)?.hueIndex ?? NO_SERVICE;
-  const highlight = useHighlight();
   const shorten = useShortNames();
   const trouble = troubleWord(condition);
   const rate = rates.get(endpoint.container);
@@ -244,9 +252,10 @@ function Member({ snapshot, network, endpoint, rates }: MemberProps): JSX.Elemen
     <button
       type="button"
       {...objectProps(ref)}
+      data-highlight={useHighlight(ref)}
       data-hint={t`A container, with its address on this network`}
       style={useTaskStyle({ look: condition.look, hueIndex }, 'line')}
-      className={`flex h-6 items-center gap-1.5 px-1.5 text-caption whitespace-nowrap phone:h-11 ${TASK_SURFACE} ${highlight(ref)}`}
+      className={`flex h-6 items-center gap-1.5 px-1.5 text-caption whitespace-nowrap phone:h-11 ${TASK_SURFACE} ${OUTLINE}`}
     >
       <b>{shorten(withoutIds(endpoint.name))}</b>
       <span className="font-mono">{endpoint.interfaces.find((one) => one.network === network)?.address}</span>
@@ -305,7 +314,7 @@ function Status({ snapshot }: { snapshot: Snapshot }) {
   const gaps = gapSentences(snapshot);
   const gossip = gaps.length > 0 ? gaps : membershipSentences(snapshot.network?.gossip ?? []);
   return (
-    <div className="flex flex-none flex-wrap justify-between gap-x-6 border-t border-line px-4 py-0.5 text-caption text-t2">
+    <div className="flex-none border-t border-line px-4 py-0.5 text-caption text-t2">
       <p className={gaps.length > 0 ? 'text-danger' : ''}>
         <b>{t`Gossip:`}</b> {gossip.slice(0, MAX_GOSSIP_SENTENCES).join(' ')}
         {gossip.length > MAX_GOSSIP_SENTENCES && ' …'}

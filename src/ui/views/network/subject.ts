@@ -1,10 +1,13 @@
-/** Chooses the view's subject: one request, and the service, port and network that go with it. */
+/**
+ * Chooses what the Network view is about (its subject): one request, and the service, port and network that go with it.
+ */
 import { addressOf } from '../../../diagnosis/requests/names.ts';
 import { isOutdated, type Route, routeOf } from '../../../diagnosis/requests/route.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView, FlowView } from '../../../protocol/network-view.ts';
 import { LOOKUP_FLOW } from '../../../protocol/request-story.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { currentOf } from '../../../protocol/story.ts';
 import type { Followed } from '../../state/followed.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { type PublishedPort, publishedPorts } from '../canvas/request/published-ports.ts';
@@ -14,7 +17,7 @@ import { isOvertaken } from './overtaken.ts';
 import { restingRequest } from './resting-request.ts';
 import { type PickedRequest, shownFlow } from './shown-request.ts';
 
-/** Everything besides the snapshot that has a say. */
+/** The inputs to the choice, besides the snapshot. */
 export interface Choices {
   followed?: Followed | null;
   selection?: ObjectRef | null;
@@ -35,13 +38,18 @@ export interface Choices {
 
 export interface Subject {
   route: Route | null;
-  /** `copy`: it was typed in paused time, and so has no events. */
+  /**
+   * Where the request comes from. The user sent a `traced` one. A `copy` was typed in paused time and ran in a copy of
+   * the cluster, so it has no events.
+   */
   source: 'followed' | 'copy' | 'traced' | 'background' | 'none';
-  /** Says why its path is not drawn: its task has `ended`, or a node or link on it has `failed`. */
+  /** The reason that its path is not drawn: its task has `ended`, or a node or link on it has `failed`. */
   lapse: 'ended' | 'failed' | null;
   /** The request to draw, at its current step. */
   drawn: Followed | null;
-  /** The service whose load balancers are drawn, and the name of their network. Without a manager, only its id is known. */
+  /**
+   * The service whose load balancers are drawn, and the name of their network. Without a manager, only its id is known.
+   */
   serviceId: string | undefined;
   network: string | undefined;
   ports: PublishedPort[];
@@ -104,11 +112,18 @@ function requestOf(snapshot: Snapshot, choices: Choices): Pick<Subject, 'route' 
     (one) => routeOf(snapshot, one).service?.id === askedId,
   );
   const flow = (isStudied || selection?.startsWith('flow:') ? null : failure) ?? traced ?? sample;
-  if (!flow) return { route: null, source: 'none' };
+  const isMuted = !traced && !picked && !isStudied && isCaptionBusy(snapshot);
+  if (!flow || isMuted) return { route: null, source: 'none' };
   return { route: routeOf(snapshot, flow), source: traced ? 'traced' : 'background' };
 }
 
-/** Unless the user asks for it, an old path would suggest that requests still take it. */
+/** Returns true while the caption narrates something other than requests. Background traffic would compete with it. */
+export function isCaptionBusy({ story }: Snapshot): boolean {
+  const phase = story && currentOf(story).phase.is;
+  return Boolean(phase) && phase !== 'recap' && phase !== 'still-serving';
+}
+
+/** Returns true if the user asked for this request. Only then is its path drawn even if it is outdated. */
 function isChosen({ flow }: Route, source: Subject['source'], { selection, picked, isStudied }: Choices): boolean {
   const isAsked = selection?.startsWith('flow:') || picked?.id === flow.id;
   return source === 'followed' || source === 'copy' || Boolean(isStudied || isAsked);

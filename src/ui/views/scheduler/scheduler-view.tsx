@@ -1,4 +1,4 @@
-/** The Scheduler view: a decision on the Overview's columns, or under Details its figures beside the history of the tasks. */
+/** The Scheduler view draws one decision on the nodes or, under Details, shows its table and the task history. */
 import './scheduler.css';
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useState } from 'react';
@@ -6,6 +6,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { useAskedPanels } from '../../state/asked-panels.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
@@ -21,6 +22,7 @@ import { DecisionTable } from './decision-table.tsx';
 import { Explanation, GeneralRule, Heading } from './explanation.tsx';
 import { History } from './history.tsx';
 import { Picture } from './picture.tsx';
+import { type Placement, rankText } from './placement.ts';
 import { ServicePicker } from './service-picker.tsx';
 import { usePacedSnapshot } from './use-paced-snapshot.ts';
 import { useSubject } from './use-subject.ts';
@@ -29,7 +31,7 @@ import { useSubject } from './use-subject.ts';
 const TWO_COLUMNS = 880;
 /** In a narrower stage, the controls have shorter labels. */
 const ROOMY_FROM = 1150;
-/** The controls keep this distance from the right edge, and a greater one while the Tools button shows a broken invariant there. */
+/** The controls' distance from the right edge. It grows while the Tools button shows a broken invariant there. */
 const CORNER = { usual: 14, besideTools: 44 } as const;
 
 export default function SchedulerView(): JSX.Element | null {
@@ -105,7 +107,7 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
                 className={`@container relative px-5 text-small ${isWide ? 'w-1/2 flex-none overflow-y-auto' : 'pb-2'}`}
               >
                 {placement ? (
-                  <DecisionTable placement={placement} nodes={nodes} />
+                  <DecisionDetails placement={placement} nodes={nodes} />
                 ) : (
                   <GeneralRule snapshot={snapshot} following={following} />
                 )}
@@ -149,6 +151,21 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         </div>
       )}
     </section>
+  );
+}
+
+function DecisionDetails({ placement, nodes }: { placement: Placement; nodes: ReadonlySet<string> }): JSX.Element {
+  const { error, event, isPreassigned } = placement;
+  return (
+    <>
+      <div className="flex items-center justify-between gap-2 text-small in-data-compact:text-small/3.5">
+        {error ? <p className="font-mono text-small text-danger">{error}</p> : <p>{rankText(placement)}</p>}
+        <Button size="small" onClick={() => useCluster.getState().select(`event:${event.id}`)}>
+          {t`Show the event`}
+        </Button>
+      </div>
+      {(error || !isPreassigned) && <DecisionTable placement={placement} nodes={nodes} />}
+    </>
   );
 }
 
