@@ -12,6 +12,7 @@ import { isChapterTest, outline } from '../../course/outline.ts';
 import { readTalk } from '../../course/talks/read-talk.ts';
 import { SCENE_IDS } from '../../course/talks/scene.ts';
 import { TALK_IDS } from '../../course/talks/talk.ts';
+import { renderMarkdown } from '../../tooling/manual/markdown.mjs';
 import { playScene } from '../talks/play-scene.ts';
 import { shippedScenes } from '../talks/shipped.ts';
 import { courseFiles } from './course-files.ts';
@@ -27,8 +28,8 @@ const section = (title: string): string => course.split(`## ${title}\n`)[1]!.spl
 describe('the manual', () => {
   const pages = readdirSync('docs').filter((name) => name.endsWith('.md'));
   const manual = pages.map((name) => readFileSync(`docs/${name}`, 'utf8')).join('\n');
-  const parameters = [...manual.matchAll(/\]\((http:\/\/localhost[^)]+)\)/g)].flatMap(([, link]) => [
-    ...new URL(link!).searchParams,
+  const parameters = [...renderMarkdown(manual).matchAll(/href="\.\.\/(\?[^"]+)"/g)].flatMap(([, query]) => [
+    ...new URLSearchParams(query!.replaceAll('&amp;', '&')),
   ]);
   const exists: Record<string, (value: string) => boolean> = {
     visitors: (value) => value === '',

@@ -87,6 +87,12 @@ test('the guides name only controls that the page has', () => {
     'real-docker',
     'glossary',
     'hosting',
+    'lab-sheets',
+    'load',
+    'visitors',
+    'connections',
+    'writing-lessons',
+    'course',
   ];
   const unknown = guides.flatMap((name) =>
     [...renderMarkdown(read(`docs/${name}.md`)).matchAll(/<strong>(.*?)<\/strong>/g)]

@@ -3,8 +3,8 @@ import { posix } from 'node:path';
 import Slugger, { slug } from 'github-slugger';
 import { Marked, Renderer } from 'marked';
 
-/** The address of `npm start`. A link to it stands for the page beside the manual. */
-const PRODUCT = 'http://localhost:5173/';
+/** Code such as `?start=blog&visitors` opens the page beside the manual. A value in capitals is a placeholder. */
+const PAGE_QUERY = /^\?[a-z]+=[a-z0-9-]+(&[a-z]+)*$/;
 
 /** The longest cell of a row counts as prose from this many characters on. */
 const PROSE_LENGTH = 24;
@@ -40,6 +40,12 @@ class PageRenderer extends Renderer {
   /** @override @param {import('marked').Tokens.Link} link */
   link(link) {
     return super.link({ ...link, href: siteAddress(link.href) });
+  }
+
+  /** @override @param {import('marked').Tokens.Codespan} code */
+  codespan(code) {
+    const html = super.codespan(code);
+    return PAGE_QUERY.test(code.text) ? `<a href="../${code.text.replaceAll('&', '&amp;')}">${html}</a>` : html;
   }
 
   /** @override @param {import('marked').Tokens.Code} code */
@@ -84,7 +90,6 @@ export const sourcePage = (path) => `source-${path.replaceAll(/\W+/g, '-')}.html
 
 /** @param {string} href */
 export function siteAddress(href) {
-  if (href.startsWith(PRODUCT)) return `../${href.slice(PRODUCT.length)}`;
   const path = sourcePath(href);
   return path === null ? href.replace(/^([\w-]+)\.md(?=#|$)/, '$1.html') : sourcePage(path);
 }

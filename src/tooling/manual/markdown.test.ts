@@ -34,6 +34,12 @@ test('CRLF gives the same page and sections', () => {
   expect(sectionsOf(windows)).toEqual(sectionsOf(PAGE));
 });
 
+test('a query in code links to the page, unless it has a placeholder', () => {
+  expect(renderMarkdown('`?start=blog&visitors`, `?lesson=ID`')).toBe(
+    '<p><a href="../?start=blog&amp;visitors"><code>?start=blog&amp;visitors</code></a>, <code>?lesson=ID</code></p>\n',
+  );
+});
+
 test('tags, bare addresses and tildes are text', () => {
   expect(renderMarkdown('<div> at http://web/<name>, ~a~')).toBe(
     '<p>&lt;div&gt; at http://web/&lt;name&gt;, ~a~</p>\n',
