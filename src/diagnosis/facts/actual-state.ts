@@ -1,6 +1,6 @@
 /**
- * Compares what the managers have recorded about a node or a task with what is true on its host. The record lags: a host that dies or
- * leaves reports nothing, and nothing is recorded without a quorum.
+ * Compares what the managers have recorded about a node or a task with what is true on its host. The record lags: a
+ * host that dies or leaves reports nothing, and nothing is recorded without a quorum.
  */
 
 import { cached } from '../../lib/cached.ts';
@@ -13,8 +13,9 @@ export const hasLeft = ({ swarm, nodeId }: MachineView, id: string): boolean =>
   swarm === 'inactive' || (nodeId !== null && nodeId !== id);
 
 /**
- * Returns true for a node of a watched swarm that the leader has no contact with, but has not marked Down. Whether its tasks run is
- * unknown. A simulated host is never in doubt, and neither is the leader, which is Unknown for a moment after its election.
+ * Returns true for a node of a watched (real) swarm that the leader has no contact with, but has not marked Down.
+ * Whether its tasks run is unknown. A simulated host is never in doubt, and neither is the leader, which is Unknown for
+ * a moment after its election.
  */
 export function isUnreachable(machine: MachineView | undefined, node: NodeView | undefined): boolean {
   if (machine?.known !== 'node' || !node || node.state === 'down' || node.manager?.leader) return false;
@@ -40,7 +41,7 @@ export function liveContainer(task: TaskView, machine: MachineView | undefined):
   return container && isAlive(container) ? container : undefined;
 }
 
-/** Returns true for a host that believes it is in a swarm, although the managers that are shown have no `node` for it. */
+/** Returns true for a host that believes it is in a swarm, but is not among the displayed swarm's nodes. */
 export const isStranger = ({ swarm, power }: MachineView, node: NodeView | undefined, { nodes }: Snapshot): boolean =>
   !node && swarm === 'active' && power && nodes.length > 0;
 

@@ -1,10 +1,10 @@
-/** Finds what has an address, and what had it before. */
+/** Finds the task, container, service or node that has an IP address, and the one that had it before. */
 import { isIpv4 } from '../../lib/subnets.ts';
 import { type AddressOwner, type AddressOwners, addressKey, type FormerAddress } from '../../protocol/network-view.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { withoutIds } from '../../protocol/task-slot.ts';
 
-/** `from` is the caller's node, whose bridges have addresses of their own. Returns null for a name and for an unknown address. */
+/** Returns null for a name or an unknown address. `from` is the caller's node, whose bridges have own addresses. */
 export function ownersOf(snapshot: Snapshot, address: string, from: string | null): AddressOwners | null {
   if (!isIpv4(address)) return null;
   const keys = [addressKey(address, from), addressKey(address, null)];
@@ -32,7 +32,10 @@ function currentOwner({ machines, network }: Snapshot, address: string, keys: re
   return node ? { is: 'node', name: node.name } : null;
 }
 
-/** A service without tasks keeps its VIP, although no load balancer lists it. Without a manager, no service is known to be gone. */
+/**
+ * Returns true for the VIP of a service without tasks, which no load balancer lists. While no manager runs, every
+ * service is assumed to exist.
+ */
 function isIdleVip({ owner, service }: FormerAddress, { services, nodes, network }: Snapshot): boolean {
   const exists = nodes.length === 0 || services.some(({ id }) => id === service);
   const isServing = network?.endpoints.some((one) => one.service === service && one.binding === 'enabled');

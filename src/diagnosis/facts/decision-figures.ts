@@ -1,4 +1,4 @@
-/** Works out from a traced decision of the scheduler how many nodes could take the task, and which rule chose among them. */
+/** Reads from a scheduler event how many nodes could take the task, and which criterion chose among them. */
 import type { RankedNode } from '../../protocol/event-payloads.ts';
 import type { EventOf } from '../../protocol/events.ts';
 import { MAX_FAILURES, TRACED_NODES, TRACED_REJECTIONS } from '../../protocol/scheduler-limits.ts';
@@ -13,13 +13,13 @@ const hasPreference = ({ requirements = [] }: Assignment): boolean =>
   requirements.some(({ code }) => code === 'spread');
 
 /**
- * `candidates` is counted once for a batch of tasks, and the ranking omits the nodes that the batch has filled since. With a
- * preference, the ranking holds one group of nodes only.
+ * Returns how many nodes could take the task. `candidates` is counted once for a batch of tasks, and the ranking omits
+ * the nodes that the batch has filled since. With a preference, the ranking holds one group of nodes only.
  */
 export const eligibleNodes = (data: Assignment): number =>
   data.ranking && data.ranking.length < TRACED_NODES && !hasPreference(data) ? data.ranking.length : data.candidates;
 
-/** `rejected` is 0 if the trace does not tell. */
+/** Counts the nodes by the scheduler's verdict. `rejected` is 0 if the event does not record it. */
 export function nodeCounts({ kind, data }: Decision): { eligible: number; filled: number; rejected: number } {
   const listed = data.refused?.length ?? 0;
   if (kind === 'scheduler.unfit') return { eligible: 0, filled: 0, rejected: listed < TRACED_REJECTIONS ? listed : 0 };
@@ -39,8 +39,9 @@ export function decidingRule(data: Assignment): DecidingRule {
   const isPassedOver = ([, failures, tasks, total]: RankedNode, index: number): boolean =>
     failures >= MAX_FAILURES && failures > ownFailures && (index === 1 || (tasks - ownTasks || total - ownTotal) < 0);
   if (ranking.some(isPassedOver)) return 'failures';
-  if (second[2] !== ownTasks) return 'serviceTasks';
-  return second[3] === ownTotal ? 'tie' : 'allTasks';
+  const [, , secondTasks, secondTotal] = second;
+  if (secondTasks !== ownTasks) return 'serviceTasks';
+  return secondTotal === ownTotal ? 'tie' : 'allTasks';
 }
 
 /** Returns true if the scheduler checked only the node that the task was created for, as for a global service. */

@@ -1,4 +1,4 @@
-/** Assigns each kind of event to a category. */
+/** Assigns each kind of event to a category (a "lane"), by which the event log can be filtered. */
 import type { EventKind, EventLane } from '../../protocol/events.ts';
 
 /** The first word of a kind. */

@@ -6,6 +6,10 @@ import { TRACED_REJECTIONS } from '../../protocol/scheduler-limits.ts';
 import type { PlacementCause } from '../../protocol/surprise.ts';
 import { decidingRule } from './decision-figures.ts';
 
+/** The positions of two task counts in a `RankedNode`. */
+const SERVICE_TASKS = 2;
+const ALL_TASKS = 3;
+
 type Assignment = EventOf<'scheduler.decision'>['data'];
 
 /** A cause that agrees with a decision. It is not `isDecisive` if another node was just as good by that measure. */
@@ -21,10 +25,12 @@ export function readingsOf(data: Assignment): Reading[] {
   if (rule === 'only') return exclusions(data).map((cause) => ({ cause, isDecisive: true }));
   if (rule === 'preference') return [{ cause: { is: 'preference' }, isDecisive: true }];
   const own = data.ranking.find(([name]) => name === data.node);
-  const isLeast = (key: 2 | 3): boolean => own !== undefined && data.ranking!.every((other) => own[key] <= other[key]);
+  const isLeast = (key: typeof SERVICE_TASKS | typeof ALL_TASKS): boolean =>
+    own !== undefined && data.ranking!.every((other) => own[key] <= other[key]);
   const readings: Reading[] = [];
-  if (isLeast(2)) readings.push({ cause: { is: 'fewest-of-service' }, isDecisive: rule === 'serviceTasks' });
-  if (isLeast(3)) readings.push({ cause: { is: 'fewest' }, isDecisive: rule === 'allTasks' });
+  if (isLeast(SERVICE_TASKS))
+    readings.push({ cause: { is: 'fewest-of-service' }, isDecisive: rule === 'serviceTasks' });
+  if (isLeast(ALL_TASKS)) readings.push({ cause: { is: 'fewest' }, isDecisive: rule === 'allTasks' });
   return readings;
 }
 
@@ -52,7 +58,10 @@ const codeOf = ([, , , , [first]]: RejectedNode): NodeRejection | undefined => f
 const stateOf = (rejection: NodeRejection | undefined): string =>
   rejection?.code === 'not-ready' ? rejection.state : 'inactive';
 
-/** A node that an earlier task of the batch has filled is among the `candidates`, and the trace does not say why it is out. */
+/**
+ * Returns why no other node qualified. A node that an earlier task of the batch has filled still counts among the
+ * `candidates`, and the event does not say why it was excluded.
+ */
 function exclusions(data: Assignment): PlacementCause[] {
   if (data.candidates > 1) return [{ is: 'filters' }];
   if (Object.keys(data.filters ?? {}).length === 0) return [];

@@ -10,5 +10,5 @@ export function similarImage(text: string): string | undefined {
   return meant?.replace(/:latest$/, '');
 }
 
-/** Does the same for the image that a task's error calls missing. */
+/** Returns the well-known image that was probably meant by the one that a task's error calls missing. */
 export const imageMeantIn = (error: string): string | undefined => similarImage(missingImageIn(error) ?? '');

@@ -1,6 +1,6 @@
 /**
- * The quorum as the findings see it. `Snapshot.quorum` is one manager's point of view: a leader that is frozen or cut off still
- * calls itself the leader, and the majority unreachable.
+ * Computes which managers really form a quorum, for the findings and the views. `Snapshot.quorum` is only one manager's
+ * opinion: a leader that is frozen or cut off still calls itself the leader, and the majority unreachable.
  */
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { MachineView, NodeView, QuorumView, Snapshot } from '../../protocol/snapshot.ts';
@@ -14,7 +14,7 @@ export interface WorkingQuorum extends QuorumView {
 
 let latest: (Topology & { result: WorkingQuorum }) | undefined;
 
-/** `snapshot` must be unfiltered. */
+/** Returns the corrected quorum, or null while no manager runs. Pass the whole snapshot, not a filtered one. */
 export function workingQuorum({ machines, quorum, links, nodes }: Topology): WorkingQuorum | null {
   if (!quorum) return null;
   // The nodes' states matter only without a leader.
@@ -37,7 +37,8 @@ function corrected(topology: Topology, quorum: QuorumView): WorkingQuorum {
     leader: member.machine === leader,
   }));
   const leading = group.find(({ name }) => name === leader)?.raft;
-  // The leader of another swarm may still be listed as a member of this one, but does not count these managers as its own.
+  // The leader of another swarm may still be listed as a member of this one, but does not count these managers as its
+  // own.
   const isStale = ({ name, isLeader, raft }: MachineView): boolean =>
     name !== leader &&
     (isLeader || !hasQuorum) &&
@@ -47,12 +48,12 @@ function corrected(topology: Topology, quorum: QuorumView): WorkingQuorum {
   return { ...quorum, members, leader, staleLeader: topology.machines.find(isStale)?.name ?? null };
 }
 
-/** Returns true if the countdown to Down is run by a leader that cannot commit its result. */
+/** Returns true if a silent node's countdown to Down is run by a leader that cannot commit the result. */
 export const isCountdownVoid = (node: NodeView | undefined, { findings = [] }: Snapshot): boolean =>
   node?.silence !== undefined &&
   findings.some(({ code }) => code === 'no-leader' || code === 'quorum-lost' || code === 'raft-held');
 
-/** Returns true if the countdown will probably not run out: it is void, or the node works and is looking for another manager. */
+/** Returns true if the countdown is unlikely to expire: it is void, or the node works and seeks another manager. */
 export function isCountdownIdle(node: NodeView | undefined, snapshot: Snapshot): boolean {
   if (!node?.silence) return false;
   const { findings = [] } = snapshot;
@@ -66,7 +67,7 @@ export function isCountdownIdle(node: NodeView | undefined, snapshot: Snapshot):
 export const hasNoRunningManager = ({ quorum, machines }: Topology): boolean =>
   !quorum && machines.some(({ role, known }) => role !== null && known !== 'node');
 
-/** A host gets a new Raft id whenever it joins or initialises a swarm. While no manager runs, there is no list to be missing from. */
+/** Returns true if the host is in this quorum's list, or if there is no list. Joining again changes its Raft id. */
 export const isMemberOf = (quorum: Snapshot['quorum'], { name, raft }: MachineView): boolean =>
   quorum?.members.some(
     ({ machine, raftId }) => machine === name && (!raft || (raftId ?? raft.raftId) === raft.raftId),

@@ -1,4 +1,4 @@
-/** Remembers the user's latest fault, or change of a service or a node. */
+/** Remembers the user's latest action: an injected fault, or a change of a service or a node. */
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
 import type { LastAction } from '../../../protocol/last-action.ts';
 import { objectId } from './event-ref.ts';
@@ -8,7 +8,7 @@ export class ActionHistory {
   #last: LastAction | null = null;
   readonly #rollouts = new Map<string, LastAction['rollouts'][number]>();
 
-  /** Returns the same object while nothing in it has changed. */
+  /** Returns the latest action if it came after this event. It is the same object until it changes. */
   after(id: EventId): LastAction | null {
     return this.#id > id ? this.#last : null;
   }

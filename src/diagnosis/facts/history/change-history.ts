@@ -1,4 +1,4 @@
-/** Remembers what the latest command has added to the store, changed in it or removed from it. */
+/** Remembers the objects that the latest command created, changed or removed in the managers' store. */
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { StoreChange } from '../../../protocol/story.ts';
 import { type EventRef, objectId, refOf } from './event-ref.ts';

@@ -1,9 +1,9 @@
-/** References to events, and durations between them. */
+/** A small reference to an event (its id and time), with helpers to order events. Times are in microseconds. */
 import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';
 
 export const SECOND: Micros = 1_000_000;
 
-/** An event, reduced to its place in the trace. */
+/** The id and the time of an event. */
 export interface EventRef {
   id: EventId;
   at: Micros;
@@ -21,12 +21,12 @@ export function earliest<Ref extends EventRef>(refs: readonly Maybe<Ref>[]): Ref
   return refs.reduce<Ref | null>((found, ref) => (ref && (!found || isAfter(found, ref)) ? ref : found), null);
 }
 
-/** An event that has not happened is after nothing, and everything is after it. */
+/** Returns true if `ref` happened after `other`. A missing `ref` gives false, else a missing `other` gives true. */
 export function isAfter(ref: Maybe<EventRef>, other: Maybe<EventRef>): boolean {
   return Boolean(ref && (!other || ref.at > other.at || (ref.at === other.at && ref.id > other.id)));
 }
 
-/** Whole seconds, or tenths for short durations. */
+/** Converts to whole seconds, or to tenths below 3 s. */
 export function toSeconds(duration: Micros): number {
   const seconds = Math.max(0, duration) / SECOND;
   return seconds < 3 ? Math.ceil(seconds * 10) / 10 : Math.round(seconds);

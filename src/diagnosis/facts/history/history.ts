@@ -1,6 +1,7 @@
 /**
- * The recent history that a snapshot lacks: when things began, and why. It is a fold over the events and nothing else, so it
- * is the same however time was sliced. Its size is bounded by the number of machines, slots and named volumes.
+ * Remembers when things began and why, which a snapshot does not show. The rules and story detectors read it. It is a
+ * fold over the events, so it is the same however time was sliced. Its size is bounded by the number of machines, slots
+ * and named volumes. An "input" is a command or an injected fault.
  */
 
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
@@ -55,7 +56,10 @@ export class History {
   /** The first event that it has seen. */
   first: EventRef = { id: 0, at: 0 };
   lastId: EventId = 0;
-  /** Events up to this one start no story: they formed the scenario, or happened during a hold or while a watched swarm was out of reach. */
+  /**
+   * Events up to this id start no story: they set up the scenario, or happened while Raft messages were held or a
+   * watched (real) swarm was out of reach.
+   */
   quietUpTo: EventId = 0;
   /** The latest input that may have repaired the way to a task on a working host. */
   lastRepair: EventRef | null = null;
@@ -101,7 +105,7 @@ export class History {
     this.placements.note(event);
   }
 
-  /** Takes an event of another swarm on the same hosts, of which only the effect on its host matters. */
+  /** Records an event of another swarm on the same hosts. Only its effect on the host matters. */
   noteOfRival(event: TraceEvent): void {
     this.lastId = event.id;
     if (event.kind === 'swarm.init') this.nodes.note(event, refOf(event));
@@ -110,7 +114,7 @@ export class History {
     this.services.noteOfRival(event);
   }
 
-  /** Takes in the tasks that existed before the first event, `next`, as if their events had been seen. */
+  /** Records the tasks that existed before the first event, `next`, as if their events had been seen. */
   adopt(tasks: readonly TaskView[], next?: EventRef): void {
     for (const task of tasks.toSorted((a, b) => a.createdAt - b.createdAt)) {
       const {

@@ -1,4 +1,4 @@
-/** Remembers the faults of links, so that it can tell since when a link is cut, now or at an earlier event. */
+/** Remembers the faults of the links between hosts, to answer since when a link is cut or degraded. */
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
 import { append, type EventRef, refOf } from './event-ref.ts';
 

@@ -1,4 +1,4 @@
-/** Remembers the latest init, join or change of role, and the events that have taken it forward. */
+/** Remembers the latest `swarm init`, join, leave, promotion or demotion, and how far it has come. */
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { MemberChange } from '../../../protocol/story.ts';
 import { type EventRef, objectId, refOf, SECOND } from './event-ref.ts';
@@ -15,12 +15,12 @@ export interface Transition extends EventRef {
   host: string;
   /** Undefined until the leader has accepted its token. */
   nodeId: string | undefined;
-  /** The first event of each. */
+  /** The event at which each milestone was first reached. */
   reached: Partial<Record<Milestone, EventRef>>;
 }
 
 export class MemberHistory {
-  /** Several if they are of one kind and follow each other at once, as in `docker node promote node2 node3` or a loop. */
+  /** The latest transition, or several of one kind in quick succession, as in `docker node promote node2 node3`. */
   latest: Transition[] = [];
 
   note(event: TraceEvent): void {

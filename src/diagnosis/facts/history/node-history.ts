@@ -1,4 +1,7 @@
-/** Remembers when machines failed and returned, and when the leader changed its view of their nodes. */
+/**
+ * Remembers when each host failed and was repaired (`MachineRecord`), and when the leader changed the state of its
+ * swarm node (`NodeRecord`). An "input" is a command or an injected fault.
+ */
 import type { EventKind, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { AllocationFailure } from '../../../protocol/reasons.ts';
 import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
@@ -6,6 +9,7 @@ import { append, type EventRef, earliest, isAfter, objectId, refOf, SECOND } fro
 
 export type Condition = 'power' | 'daemon' | 'paused' | 'cable';
 
+/** A host's exit from its swarm, by `docker swarm leave` or by the loss of its state. */
 export interface Departure extends EventRef {
   how: 'left' | 'state-lost';
   isRefused?: true;
@@ -49,7 +53,7 @@ export interface MachineRecord {
   portOpened: EventRef | null;
   /** The latest fault of each other kind, by kind, and for a port by `port-close PORT/PROTOCOL`. */
   faults: Map<string, EventRef>;
-  /** The keys of the ports that a fault has closed, and that no input can have opened since. Closing one again changes nothing. */
+  /** The keys of the ports that a fault has closed and no input has reopened. Closing one again changes nothing. */
   closedPorts: Set<string>;
 }
 
@@ -57,7 +61,7 @@ export interface NodeRecord {
   /** Empty until its state has changed once. */
   name: string;
   down: EventRef | null;
-  /** When the leader last gave up on it. If the next leader commits that, no other event tells of it. */
+  /** When the leader last decided to mark it Down. If only the next leader commits that, no other event records it. */
   givenUp: EventRef | null;
   /** When the first heartbeat that the leader then missed was overdue. Null after an election. */
   overdueAt: Micros | null;
@@ -66,7 +70,7 @@ export interface NodeRecord {
   ready: EventRef | null;
   /** Its latest change of state. */
   changed: EventRef | null;
-  /** Like `givenUp`, it precedes the commit. */
+  /** When a drain was last requested. Like `givenUp`, it precedes the commit. */
   drainAsked: EventRef | null;
   drained: EventRef | null;
   /** When its desired role last changed. */
@@ -356,7 +360,7 @@ function fail(machine: MachineRecord, condition: Condition, ref: EventRef): void
   machine.failed = ref;
 }
 
-/** The outage goes on under the faults that remain, so they take over its beginning. */
+/** Clears these faults. Those that remain inherit the start of the outage. */
 function end({ conditions }: MachineRecord, ...ended: Condition[]): void {
   const began = earliest(Object.values(conditions));
   for (const condition of ended) delete conditions[condition];

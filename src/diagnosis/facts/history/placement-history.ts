@@ -1,7 +1,8 @@
 /**
- * Groups the scheduler's recent decisions by action, and counts where their tasks went and why. The first decision after a
- * fault, a new leader or a command that changes a service or a node begins a batch, unless it follows the previous decision at once. Global tasks
- * and the restarts of failed tasks are left out.
+ * Groups the scheduler's recent decisions into batches, one per action, and counts where their tasks went and why.
+ * `surprises/placement` uses this to explain an uneven spread. The first decision after a fault, a new leader or a
+ * change of a service or node begins a batch, unless it follows the previous decision at once. Global tasks and the
+ * restarts of failed tasks are left out.
  */
 import type { EventId, EventKind, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { PlacementCause } from '../../../protocol/surprise.ts';
@@ -10,14 +11,14 @@ import { append, type EventRef, objectId, refOf, SECOND } from './event-ref.ts';
 import type { ServiceHistory } from './service-history.ts';
 import { predecessorOf } from './task-record.ts';
 
-/** The decisions that agree with a cause. `event` is the first that it decided, and 0 until there is one. */
+/** How many decisions fit a cause. `event` is the first for which the cause was decisive, or 0. */
 export interface Support {
   cause: PlacementCause;
   count: number;
   event: EventId;
 }
 
-/** Some of a batch's decisions, and their causes in the order in which they appeared. */
+/** A count of decisions, with their causes in order of appearance. */
 export interface Share {
   count: number;
   causes: Map<string, Support>;

@@ -1,6 +1,7 @@
 /**
- * A leader traces a change when it proposes it, and the history takes it in at once. This takes it back if it is never committed.
- * A leader has one write in flight at a time, and the next leader either has that entry in its log or overwrites it.
+ * Tracks changes that a leader has proposed but not committed. The history applies a change as soon as its event
+ * appears, and this class undoes it if the Raft entry is lost. A leader has one write in flight at a time, and the next
+ * leader either has that entry in its log or overwrites it.
  */
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
 
@@ -36,7 +37,7 @@ export class Proposals {
 
   /** Lets `change` edit a record, and restores the fields that it has set if the event's entry is lost. */
   propose<Row extends object>(event: TraceEvent, record: Row, change: () => void): void {
-    // A watched swarm shows only what has been committed, and names no host.
+    // A watched (real) swarm shows only what has been committed, and names no host.
     if (event.machine === undefined) return change();
     // An older leader commits nothing more, unless it leads a swarm of its own.
     if (event.machine !== (this.#leader ?? event.machine)) return void this.#open.push({ event, onCommit: change });

@@ -1,19 +1,20 @@
-/** Remembers the recent elections and leaders. */
+/** Remembers the recent Raft elections, leaders and membership changes, for the rules and story detectors. */
 
 import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Hindrance, StepDown } from '../../../protocol/story.ts';
 import { append, type EventRef, objectId, refOf } from './event-ref.ts';
 
+/** One manager's attempt to be elected. */
 export interface Campaign extends EventRef {
   candidate: string;
   term: number;
   /** The leader asked it to take over, so no timer ran out. */
   isHandover: boolean;
-  /** The user has ended its timer. */
+  /** The user forced its election timeout. */
   isForced: boolean;
   lastVoteAt: Micros;
-  /** The input that kept it from hearing its leader. */
+  /** The command or fault that kept it from hearing its leader. */
   fault: EventId | undefined;
 }
 
@@ -51,7 +52,7 @@ export class RaftHistory {
   memberRemoved: EventRef | null = null;
   /** The host of that `docker swarm init`, unless it was the first. */
   founder: string | null = null;
-  /** The latest change of leader on a watched swarm, which shows no elections. `predecessor` is a node's id. */
+  /** The latest change of leader on a watched (real) swarm, which shows no elections. `predecessor` is a node's id. */
   succession: (EventRef & { leader: string; predecessor: string }) | null = null;
   /** A new cluster has been forced at some time. */
   wasForced = false;
@@ -196,7 +197,7 @@ export class RaftHistory {
   }
 }
 
-/** A failed node and a partition have stories of their own. */
+/** Classifies a fault that can disturb Raft. Returns null for node failures and partitions, which have own stories. */
 function hindranceOf(fault: Fault): Hindrance | null {
   switch (fault.kind) {
     case 'disk-slow':

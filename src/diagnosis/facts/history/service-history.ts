@@ -1,4 +1,7 @@
-/** Remembers the latest changes of each service, and the recent tasks of each of its slots. */
+/**
+ * Remembers the latest changes of each service, and the last six tasks of each slot (a replica number, or a node for a
+ * global service). The rules and story detectors read these records.
+ */
 import type { SpecChanges, UpdateStateName } from '../../../protocol/event-payloads.ts';
 import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { AllocationFailure } from '../../../protocol/reasons.ts';
@@ -21,8 +24,8 @@ export interface ServiceRecord {
   id: string;
   created: EventRef | null;
   /**
-   * When a task first ran, and when the first start was first disturbed: by a failure, or after that run by an exit, a new
-   * template or scaling. A new template before any task has run begins the first start again.
+   * When a task first ran, and when the first start was first disturbed: by a failure, or after that run by an exit, a
+   * new template or scaling. A new template before any task has run begins the first start again.
    */
   firstStart: { running: EventRef | null; interrupted: EventRef | null };
   /** Its creation or latest change of replicas. Scaling up again before the new tasks run extends the change. */
@@ -36,7 +39,7 @@ export interface ServiceRecord {
   /** The latest request to remove it. */
   removed: EventRef | null;
   update: Update | null;
-  /** When the scheduler last found no node for one of its tasks. A slot soon forgets that. */
+  /** When the scheduler last found no node for one of its tasks. It outlasts the task's own record. */
   unfit: EventRef | null;
   unallocated: AllocationFailure | null;
   /** Its published ports, and when they last changed. */
@@ -58,7 +61,7 @@ export interface Update extends EventRef {
   isManualRollback: boolean;
   state: UpdateStateName;
   stateSet: EventRef;
-  /** Its duration by Docker's own clock, once a watched swarm has completed it. */
+  /** Its duration by Docker's own clock, once a watched (real) swarm has completed it. */
   took?: Micros | undefined;
   /** The unfinished update or rollback to the same template that it continues. */
   resumes?: EventRef | undefined;
@@ -70,13 +73,13 @@ export interface Update extends EventRef {
   rollbackFailure?: Failure;
   /** A task that it created was stopped because its node had changed, which Swarm counts as a failure too. */
   displaced?: Displacement | undefined;
-  /** The same for the task that paused its rollback. */
+  /** Like `displaced`, for the task that paused its rollback. */
   rollbackDisplaced?: Displacement | undefined;
-  /** A task that it still waited for when newer ones pushed it out of its slot. */
+  /** A task that it still waited for when newer tasks pushed that one out of the slot's history. */
   outlived?: TaskRecord;
 }
 
-/** Returns how the first task that an update or its rollback lost has ended, if Docker's error does not tell. */
+/** Returns how the update's first lost task ended, for the cases that Docker's error does not explain. */
 export function quietEndIn(update: Update | null | undefined, failure = update?.failure): { end?: QuietEnd } {
   return !failure && update?.displaced ? { end: update.displaced } : quietEndOf(failure);
 }
@@ -89,7 +92,10 @@ const REQUESTED: ReadonlySet<string> = new Set([
   'service.removed',
 ]);
 const TASKS_PER_SLOT = 6;
-/** A manager with an outdated store still lists a removed service. Its record is small once its tasks have been dropped. */
+/**
+ * How many removed services keep their task records, and how many are kept at all. A manager with an outdated store
+ * still lists a removed service.
+ */
 const REMOVED_WITH_TASKS = 4;
 const REMOVED_KEPT = 64;
 /** The constraint enforcer's error. Such a task has not failed; its node has changed. */
@@ -105,7 +111,10 @@ export class ServiceHistory {
   readonly #removed = new Set<string>();
   /** The latest exit of a container that the leader, a command or a fault had asked for. */
   #lastStop: { at: Micros; serviceId: string } | null = null;
-  /** Unwanted tasks that newer ones have pushed out of their slot before they ended, or that only another swarm has. Their events would count as the newest task's. */
+  /**
+   * The ids of tasks whose events are ignored, because they would count as those of the slot's newest task: stopped
+   * tasks that left the slot's history before they ended, and tasks of another swarm.
+   */
   readonly #outlived = new Set<string>();
   readonly #nodes: NodeHistory;
   readonly #proposals: Proposals;
@@ -140,12 +149,12 @@ export class ServiceHistory {
       this.#service(serviceId, event).unallocated = event.data.reasonCode;
   }
 
-  /** A swarm that was split off gives its tasks the same service and slots. */
+  /** Ignores the tasks of another swarm. One that was split off uses the same service ids and slots. */
   noteOfRival(event: TraceEvent): void {
     if (event.kind === 'task.created') this.#outlived.add(objectId(event, 'task') ?? '');
   }
 
-  /** A cluster was forced on a log that ends at this event, so it has none of the tasks that later leaders created or stopped. */
+  /** Forgets the tasks created or stopped after this event, at which the log of a forced new cluster ends. */
   forgetDecisionsAfter(last: EventId): void {
     for (const task of [...this.tasks.values()]) {
       if (task.stopped && task.stopped.id > last) task.stopped = null;
@@ -161,7 +170,8 @@ export class ServiceHistory {
     // The tasks of a removed service are still being stopped, and have no service name.
     const service = serviceId && isOfSlot && event.data.service ? this.#service(serviceId, event) : undefined;
     const nodeId = objectId(event, 'node');
-    // A job that runs again removes all its old tasks. Those that their slot has forgotten must not return as its newest.
+    // A job that runs again removes all its old tasks. Those that their slot has forgotten must not return as its
+    // newest.
     if (event.kind === 'task.desired' && event.data.from === 'shutdown' && !this.tasks.has(id)) return;
     const task =
       this.tasks.get(id) ??
@@ -290,7 +300,7 @@ export class ServiceHistory {
     return hasStopped(drainAsked) ? 'drained' : hasStopped(givenUp ?? down) ? 'down' : undefined;
   }
 
-  /** A node that returns reports the end of the tasks that it had when it failed. */
+  /** Returns true if the task died with its node, which reports that only when it returns. */
   #wasLostWithNode({ node, nodeId, running, created }: TaskRecord): boolean {
     const began = running ?? created;
     const { halted = null } = this.#nodes.machines.get(node ?? '') ?? {};
@@ -380,7 +390,7 @@ export class ServiceHistory {
     return service;
   }
 
-  /** The event precedes its commit, which may be slow or never come. Until then the service is still there. */
+  /** Bounds the records of removed services. The newest stay, because a removal may commit late or never. */
   #noteRemoval(id: string): void {
     // The request to remove one may have been lost.
     for (const other of this.#removed) if (this.services.get(other)?.removed === null) this.#removed.delete(other);
@@ -403,7 +413,7 @@ export class ServiceHistory {
   }
 }
 
-/** A watched swarm gives no reason, so there the slot's earlier tasks decide. */
+/** Returns true if the task is the first of a new slot. A watched swarm gives no reason, so earlier tasks decide. */
 function opensSlot(task: TaskRecord, reason: string | undefined): boolean {
   const before = task.slot.at(-2);
   // A node that returns during an update gets this reason even if it has no task to replace.
@@ -426,7 +436,8 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
       const ports = event.data.ports.join();
       if (ports === service.published?.ports) return;
       service.published = { ...ref, ports };
-      // Other ports outdate every task, like a new template, and the allocator may report them after the updater has started.
+      // Other ports outdate every task, like a new template, and the allocator may report them after the updater has
+      // started.
       const { update, changed } = service;
       if (update?.state === 'updating' && changed && isAfter(changed, update))
         service.update = {

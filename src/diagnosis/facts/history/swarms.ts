@@ -1,11 +1,11 @@
-/** Tells apart the swarms that `docker swarm init` founds on a set of hosts, with or without `--force-new-cluster`. */
+/** Tracks which swarm each manager belongs to, because `docker swarm init` can create several on one set of hosts. */
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
 import { objectId } from './event-ref.ts';
 
 /** The id of the event that founded a swarm, or 0 for the one that is older than the history. */
 export type SwarmId = EventId;
 
-/** These tell of one swarm's Raft group or store, and not of a host. */
+/** The kinds of event that concern one swarm's Raft group or store, and not a host. */
 const OF_SWARM =
   /^((raft|store|service|task|node|scheduler|allocator|network|manager\.leader)\.|swarm\.(init|force-new-cluster)$)/;
 const ENDS_OFFICE = /^(raft\.stepped-down|manager\.(stopped|failed)|machine\.power-off|daemon\.(stopped|paused))$/;
@@ -20,7 +20,7 @@ export class Swarms {
   readonly #inOffice = new Set<string>();
   /** The latest commit of each swarm. */
   readonly #lastCommit = new Map<SwarmId, EventId>();
-  /** A cluster was forced on these while no other manager led them, and they have committed nothing since. */
+  /** The swarms replaced by `--force-new-cluster` while they had no other leader, until they commit again. */
   readonly #superseded = new Set<SwarmId>();
 
   /** Takes every event. */

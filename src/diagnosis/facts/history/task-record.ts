@@ -1,4 +1,7 @@
-/** The milestones of one task, which outlive its row. Their times are those of events, which no host's clock can skew. */
+/**
+ * The history's record of one task: when it was created, assigned, started and stopped, and how it failed. The record
+ * outlives the task in the snapshot. Its times are those of events, which no host's clock can skew.
+ */
 import type { EventPayloads, PullRefusal } from '../../../protocol/event-payloads.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ExitFigures } from '../../../protocol/finding.ts';
@@ -30,11 +33,11 @@ export interface TaskRecord {
   /** When the leader learned that it had ended. */
   ended: EventRef | null;
   failure: Failure | null;
-  /** Its agent has begun to stop it for that, even if a later check has passed. */
+  /** Its agent has begun to stop it as unhealthy, even if a later check has passed. */
   wasUnhealthy?: true;
   /** It ended because its node was drained, was marked Down or no longer met its constraints. */
   displaced?: Displacement;
-  /** The first time that the scheduler found no node for it, and its latest working. */
+  /** When the scheduler first found no node for it, with the latest such event and its details. */
   unfit: (EventRef & { last: EventRef; detail: EventPayloads['scheduler.unfit'] | null }) | null;
   unallocated: (EventRef & { reason: AllocationFailure }) | null;
   pullRefusal: PullRefusal | null;
@@ -42,7 +45,7 @@ export interface TaskRecord {
   wasOnFullDisk: boolean;
   /** The reason for its container's coming exit, if an event has given one. */
   exitReason: ExitFigures['reason'] | null;
-  /** The restart policy allowed no replacement. */
+  /** Set if its slot was left empty, because the restart policy allowed no replacement. */
   left: (EventRef & { condition: 'none' | 'on-failure' | 'any'; maxAttempts: number }) | null;
 }
 
@@ -73,15 +76,15 @@ export const STABLE_AFTER = 10 * SECOND;
 export const SHORT_LIFE = 15 * SECOND;
 /** A task that has run for longer than this has ended its slot's streak of failures. */
 const LONGEST_IN_STREAK = 300 * SECOND;
-/** So has one that has run for this long, if the one before it failed much sooner. */
+/** A task that has run for this long also ends the streak, if the one before it failed much sooner. */
 const OUTLIVES_STREAK = 60 * SECOND;
 /** A task that exits this soon after another one may have depended on it. */
 export const JUST_BEFORE = 5 * SECOND;
 
 /**
- * `specChanged` is the service's latest new template. Tasks of different templates share no streak, and scaling a slot away ends it.
- * So does the first task that starts after all were rejected, and one that was stable until a task of another service was stopped,
- * which `followsStop` says.
+ * Builds a task's failure, and decides whether it continues the slot's streak of failures. A streak ends with a new
+ * template (`specChanged`), with scaling the slot away, with the first task that starts after all were rejected, and
+ * with a task that was stable until a task of another service was stopped (`followsStop`).
  */
 export function failureOf(
   task: TaskRecord,
@@ -126,7 +129,7 @@ function hasStayedUp({ running, exited, stopped }: TaskRecord): boolean {
   return running !== null && (!end || end.at - running.at >= STABLE_AFTER);
 }
 
-/** Docker reports no error for a task that exits with code 0, even if it was stopped as unhealthy. */
+/** Returns why a task ended where Docker's error does not say, as for an unhealthy task that exits with code 0. */
 export function quietEndOf(failure: Failure | null | undefined): { end?: QuietEnd } {
   if (failure?.wasDiskFull) return { end: 'disk-full' };
   if (failure?.kind === 'killed') return { end: 'killed' };

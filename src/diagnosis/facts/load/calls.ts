@@ -1,4 +1,4 @@
-/** Which services have called which. */
+/** Reads the call graph of the services from the connections that the simulated network has recorded. */
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 
 /** Returns the ids of the workloads that this one has called, or that have called it. */

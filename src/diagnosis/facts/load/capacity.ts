@@ -1,10 +1,10 @@
-/** How many requests a service's tasks can answer, where they are or where they might be. */
+/** Estimates how many requests a second a service can answer, on its present nodes or on a planned placement. */
 import type { Micros } from '../../../protocol/events.ts';
 import type { TaskLoad } from '../../../protocol/task-load.ts';
 import { SECOND } from '../history/event-ref.ts';
 import { sum } from './steady-rate.ts';
 
-/** A node, as one service sees it. */
+/** A node's cores, the number of the service's tasks on it, and the load of its other containers. */
 export interface Site {
   name: string;
   cores: number;
@@ -13,6 +13,7 @@ export interface Site {
   rivals: readonly number[];
 }
 
+/** The CPU needs of one request. `cost` is its CPU time. */
 export interface Job {
   cost: Micros;
   /** The cores that one task may use. */
@@ -30,7 +31,7 @@ export function siteOf(name: string, cores: number, tasks: number, others: reado
   return { name, cores, tasks, rivals: rivals.sort((a, b) => a - b) };
 }
 
-/** Unlike `TaskLoad.capacity`, this assumes that all of the service's tasks are busy, as new ones soon will be. */
+/** Returns the cores per task. Unlike `TaskLoad.capacity`, it assumes that all of the service's tasks are busy. */
 export const coresEach = ({ cores, tasks, rivals }: Site): number =>
   rivals.reduce((left, wanted, at) => left - Math.min(wanted, left / (rivals.length - at + tasks)), cores) / tasks;
 

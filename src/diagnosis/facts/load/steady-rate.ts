@@ -1,4 +1,4 @@
-/** Estimates a rate that follows a real change within seconds, and hardly moves with chance. */
+/** Estimates a request rate from counts per second. It follows a real change quickly, and ignores random noise. */
 
 /** Two parts of a series differ if their means are this many standard errors apart. */
 const SIGNIFICANT = 4.5;

@@ -1,4 +1,4 @@
-/** Finds the nodes that take no part in the swarm, with the reason and the time. The snapshot says which; the history says since when. */
+/** Finds the "absent" nodes, which have failed, are cut off or have left, with the reason and its start time. */
 import type { NodeOutage } from '../../../protocol/finding.ts';
 import { outageOf, type Reachability } from '../../../protocol/reachability.ts';
 import type { MachineView, NodeView, QuorumView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -15,7 +15,7 @@ export interface AbsentNode {
   node: NodeView | undefined;
   /** Undefined if the machine was removed. After a departure it is no longer this node. */
   machine: MachineView | undefined;
-  /** Null if only the managers' view shows the absence: the cause is unknown, or the node is on its way back. */
+  /** The host's fault. Null if only the managers miss the node: the cause is unknown, or it is on its way back. */
   outage: NodeOutage | null;
   /** The command or fault that began the outage. */
   since: EventRef | null;
@@ -50,7 +50,10 @@ export function absentNodes(situation: Situation): AbsentNode[] {
   return absent;
 }
 
-/** While no manager runs, no snapshot lists the members whose host is gone or has lost its identity. They count for the others' quorum. */
+/**
+ * Returns the Raft members whose host is gone or has lost its identity, while no manager runs to list them. They still
+ * count for the quorum.
+ */
 export function lostMembers({ quorum, machines }: Snapshot, { raft, nodes }: History): { id: string; name: string }[] {
   if (quorum) return [];
   const { members } = raft;
@@ -118,7 +121,7 @@ export function disconnectedManager({ group, total }: Reachability): MachineView
   return total === 1 ? group.find(({ cable }) => !cable) : undefined;
 }
 
-/** Returns the fault that took a machine's last way to the largest group of managers, if its links to all of them are cut. */
+/** Returns the fault that cut a machine's last link to the largest group of managers, or null if one is left. */
 function cutOffSince(
   name: string,
   members: QuorumView['members'],
@@ -139,7 +142,7 @@ function cutOffSince(
   ]);
 }
 
-/** Returns the leader if a manager's link to it is cut. A worker can turn to any manager, but a manager needs the leader itself. */
+/** Returns the leader if a manager's link to it is cut. Unlike a worker, a manager cannot turn to another one. */
 export function cutLeader(
   machine: MachineView | undefined,
   { leader }: Reachability,

@@ -36,7 +36,7 @@ export function deadTasks(situation: Situation, selections: Selections): DeadTas
   });
 }
 
-/** Both lists stay the same objects while nothing happens on their node, so a large cluster compares only what has changed. */
+/** Caches the result per node. Both lists keep their identity until something happens on that node. */
 const compared = new WeakMap<readonly TaskView[], { containers: readonly ContainerView[]; dead: TaskView[] }>();
 
 function withoutContainer(tasks: readonly TaskView[], containers: readonly ContainerView[]): TaskView[] {

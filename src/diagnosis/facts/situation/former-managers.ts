@@ -1,9 +1,9 @@
-/** Corrects a snapshot for managers that have been dropped from the Raft group, and have not learned of it, or that were never in it. */
+/** Removes from a snapshot the managers that are not in the Raft group, but have not learned of that. */
 import { reachabilityOf } from '../../../protocol/reachability.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import type { History } from '../history/history.ts';
 
-/** Without a current manager, a snapshot counts the former ones, or shows the outdated store of one of them. */
+/** If no current manager runs, the snapshot would count the former ones, or show the outdated store of one. */
 export function withoutFormerManagers(snapshot: Snapshot, { raft, nodes }: History): Snapshot {
   const isOutsider = ({ nodeId }: MachineView): boolean =>
     !snapshot.quorum &&

@@ -1,4 +1,4 @@
-/** Compares the managers' own lists of members, which differ if one has missed a change. */
+/** Finds a manager that blocks every election, because its list of Raft members has missed a change. */
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { Reachability } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
@@ -7,7 +7,7 @@ import type { MachineView } from '../../../protocol/snapshot.ts';
 export const knows = ({ raft }: MachineView, { name }: MachineView): boolean =>
   raft !== null && (raft.members.length === 0 || raft.members.includes(name));
 
-/** Returns a manager that does not know some of the others, if no candidate has a majority of its own members that know it. */
+/** Returns a manager that does not know some others, if no candidate is known to a majority of its own members. */
 export function decidingStranger({ group }: Reachability): FindingFigures['no-leader']['outdated'] {
   const canWin = (candidate: MachineView): boolean =>
     2 * group.filter((voter) => knows(voter, candidate) && knows(candidate, voter)).length >

@@ -1,9 +1,9 @@
-/** Tests placement constraints against a node as it is now. The scheduler reports nothing new while its message stays the same. */
+/** Tests placement constraints against a node's current state, because the scheduler's last report can be stale. */
 import { acceptedConstraints, nodeMatches } from '../../../docker/constraints.ts';
 import type { NodeView } from '../../../protocol/snapshot.ts';
 import type { Situation } from './situation.ts';
 
-/** A watched swarm's snapshot names no operating system, so there a constraint on it counts as met. */
+/** A watched (real) swarm's snapshot names no operating system, so there a constraint on it counts as met. */
 export function meetsConstraints(
   expressions: readonly string[] | undefined,
   { id, machine: hostname, role, address, labels, engineLabels }: NodeView,

@@ -1,4 +1,4 @@
-/** Finds the nodes whose fault has been repaired recently, and tells whether they have rejoined the swarm. */
+/** Finds the nodes whose fault was repaired recently, and whether and when they have rejoined the swarm. */
 import { blockTowards } from '../../../protocol/reachability.ts';
 import type { MachineView, NodeView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
@@ -70,7 +70,7 @@ function isKeptOut(machine: MachineView, { reach, snapshot, history }: Situation
   if (cutLeader(machine, reach, history)) return true;
   const isBlocked = (manager: MachineView): boolean =>
     manager !== machine && blockTowards(machine, manager, snapshot.links) !== null;
-  // A manager that drops replies still registers, so it is not marked Down, and only `node-rejoining` tells of it.
+  // A manager that drops replies still registers and is not marked Down, so only `node-rejoining` reports it.
   return (
     (machine.dropsReplies === true && machine.role !== 'manager') || (reach.hasQuorum && reach.group.every(isBlocked))
   );
@@ -104,7 +104,7 @@ function wasLostAgain({ name, nodeId }: MachineView, repaired: EventRef, situati
   return back !== null && down.at - back.at >= SESSION_PROVED_AFTER;
 }
 
-/** A watched swarm shows no repair, only a node that is Ready after it was Down. */
+/** A watched (real) swarm shows no repair, only a node that is Ready after it was Down. */
 function readyAgain({ history, now, machineNamed, nodeWithId }: Situation): ReturnedMachine[] {
   return [...history.nodes.nodes].flatMap(([id, { down, ready }]) => {
     if (!down || !ready || !isAfter(ready, down) || now - ready.at >= REJOINS_WITHIN) return [];
@@ -116,7 +116,7 @@ function readyAgain({ history, now, machineNamed, nodeWithId }: Situation): Retu
   });
 }
 
-/** Leaves out the managers that were admitted after this event. */
+/** Returns the names of the managers at the time of this event. */
 const managersAt = (event: EventRef, { snapshot, history, machineNamed }: Situation): string[] =>
   (snapshot.quorum?.members ?? [])
     .map(({ machine }) => machine)
@@ -139,7 +139,7 @@ function healedBy(restored: EventRef, situation: Situation): string[] {
   const reaches = (name: string, group: readonly string[], event: number): boolean =>
     group.some((manager) => talks(name, manager, event));
   const after = groupBefore(restored.id + 1);
-  // That another lone manager stands for the swarm now brings nobody back.
+  // No node has returned merely because a different lone manager now represents the swarm.
   const before = after.length === 1 ? after : groupBefore(restored.id);
   const isHealed = ({ name }: MachineView): boolean =>
     !reaches(name, before, restored.id) && reaches(name, after, restored.id + 1);
@@ -169,9 +169,10 @@ function rejoinedAt(
   const after = (ref: EventRef | null | undefined): EventRef | null => (ref && isAfter(ref, repaired) ? ref : null);
   // A registration that was on its way can make a node Ready long before its agent has a session.
   const moment = latest([{ id: repaired.id, at: repaired.at + BOOT }, after(ready) ?? after(firstSession)]);
-  // No manager runs any more, so only the history tells.
+  // No manager runs any more, so only the history knows.
   if (!node) return after(firstSession) && moment;
-  // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later input.
+  // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later
+  // input.
   const wasMember = machine.role === 'manager' && node.manager !== null && !after(history.raft.admitted.get(node.id));
   const isSettled =
     !wasMember || Boolean(managerFailed && machine.troubles?.diskFull) || isAfter(history.lastInput, moment);

@@ -1,3 +1,4 @@
+/** Caches the filtered lists of machines and nodes for `Situation`, so that unchanged rows are not tested again. */
 import { RowFilter } from '../../../lib/row-filter.ts';
 import type { ContainerView, MachineView, NodeView } from '../../../protocol/snapshot.ts';
 

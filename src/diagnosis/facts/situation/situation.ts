@@ -1,4 +1,8 @@
-/** One snapshot with its history, and the views of them that several rules and stories share. Each view is computed on first use. */
+/**
+ * `Situation` is the input of every rule and story detector: one snapshot, the history that led to it, and shared
+ * queries on both, which are computed on first use. A "machine" is a host, and a "node" is its entry in the swarm. A
+ * task is "wanted" while its desired state is Ready, Running or Complete.
+ */
 
 import type { Micros } from '../../../protocol/events.ts';
 import type { QuorumFigures } from '../../../protocol/finding.ts';
@@ -44,27 +48,28 @@ export class Situation {
   readonly history: History;
   readonly tasks: TaskIndex;
   readonly now: Micros;
+  /** The largest group of managers that can reach each other, and its leader. */
   readonly reach: Reachability;
-  /** Only the Engine API is known, not the machines behind it. */
+  /** True for a real swarm under `swarmscope watch`. Only the Engine API is known then, not the hosts behind it. */
   readonly isWatched: boolean;
-  readonly #selections: Selections;
+  readonly #caches: Selections;
   #absent?: AbsentNode[];
   #returned?: ReturnedMachine[];
-  #strains?: Strain[];
+  #overloads?: Strain[];
   #dead?: DeadTask[];
-  #withUnknownTasks?: Set<string>;
-  #withStaleCount?: Set<string | null>;
+  #servicesWithUnknownTasks?: Set<string>;
+  #servicesWithStaleCount?: Set<string | null>;
   #paused?: PausedTask[];
   #failingChecks?: FailingCheck[];
   readonly #failures = new Map<string, SlotFailure[]>();
 
-  /** `tasks` must have followed the snapshot. */
+  /** `tasks` must be up to date with this snapshot. */
   constructor(snapshot: Snapshot, history: History, tasks: TaskIndex, selections: Selections) {
     this.snapshot = snapshot;
     this.history = history;
     this.tasks = tasks;
     this.now = snapshot.now;
-    this.#selections = selections;
+    this.#caches = selections;
     this.isWatched = snapshot.machines[0]?.known === 'node' || Boolean(snapshot.stale);
     // A watched manager that is being demoted has the role of a worker, and is still a member.
     const machines = this.isWatched ? snapshot.machines : this.managers.map((one) => asVoter(one, history));
@@ -86,20 +91,23 @@ export class Situation {
 
   /** The machines that are managers by their certificate, or that run Raft. */
   get managers(): readonly MachineView[] {
-    return this.#selections.managers.select(this.snapshot.machines, ({ role, raft }) => role === 'manager' || raft);
+    return this.#caches.managers.select(this.snapshot.machines, ({ role, raft }) => role === 'manager' || raft);
   }
 
   /** The machines with a fault of their disk, clock, firewall or MTU, and the frozen ones. */
   get faultyMachines(): readonly MachineView[] {
-    return this.#selections.faulty.select(
+    return this.#caches.faulty.select(
       this.snapshot.machines,
       ({ troubles, mtu, closedPorts, filteredPorts }) => troubles || mtu || closedPorts.length > 0 || filteredPorts,
     );
   }
 
-  /** The machines with a container that fails its health check, is paused, is being stopped, has outlived its task or has a stray option. */
+  /**
+   * The machines with a container that fails its health check, is paused, is being stopped, has outlived its task, or
+   * was given a Docker option as an argument.
+   */
   get withAilingContainers(): readonly MachineView[] {
-    return this.#selections.withAilingContainers.select(this.snapshot.machines, ({ containers }) =>
+    return this.#caches.withAilingContainers.select(this.snapshot.machines, ({ containers }) =>
       containers.some(
         ({ state, failedCheck, stopping, strayOption, isRerun }) =>
           failedCheck || isRerun || stopping || strayOption || state === 'paused',
@@ -110,17 +118,17 @@ export class Situation {
   /** The machines whose node the managers do not list. */
   get strays(): readonly MachineView[] {
     const { machines, nodes } = this.snapshot;
-    return this.#selections.strays.select(machines, ({ nodeId }) => nodeId && !this.nodeWithId(nodeId), [nodes]);
+    return this.#caches.strays.select(machines, ({ nodeId }) => nodeId && !this.nodeWithId(nodeId), [nodes]);
   }
 
   /** The nodes whose availability is Pause or Drain. */
   get inactiveNodes(): readonly NodeView[] {
-    return this.#selections.inactive.select(this.snapshot.nodes, ({ availability }) => availability !== 'active');
+    return this.#caches.inactive.select(this.snapshot.nodes, ({ availability }) => availability !== 'active');
   }
 
   get emptyNodes(): readonly NodeView[] {
     const { nodes, tasks } = this.snapshot;
-    return this.#selections.empty.select(nodes, ({ id }) => this.tasks.countOn(id) === 0, [tasks]);
+    return this.#caches.empty.select(nodes, ({ id }) => this.tasks.countOn(id) === 0, [tasks]);
   }
 
   serviceWithId(id: string): ServiceView | undefined {
@@ -180,16 +188,16 @@ export class Situation {
   }
 
   get strains(): Strain[] {
-    this.#strains ??= strains(this);
-    return this.#strains;
+    this.#overloads ??= strains(this);
+    return this.#overloads;
   }
 
   get deadTasks(): DeadTask[] {
-    this.#dead ??= this.isWatched ? [] : deadTasks(this, this.#selections);
+    this.#dead ??= this.isWatched ? [] : deadTasks(this, this.#caches);
     return this.#dead;
   }
 
-  /** Counts a service's tasks that the managers count as running, and that do. */
+  /** Counts a service's tasks that the managers list as running and whose containers really run. */
   runningOf({ id, live, running }: ServiceView): number {
     return (live ?? running) - this.deadTasks.filter(({ task }) => task.serviceId === id).length;
   }
@@ -206,9 +214,12 @@ export class Situation {
     return machines.reduce((sum, { power, containers }) => sum + (power ? containers.filter(isOld).length : 0), 0);
   }
 
-  /** The ids of the services for which `docker service ls` also counts tasks that an absent node last reported as running, and that are unwanted or on a node that is Down. */
+  /**
+   * The ids of the services whose count in `docker service ls` is too high: it includes tasks that an absent node last
+   * reported as running, although they are unwanted or their node is Down.
+   */
   get withStaleCount(): ReadonlySet<string | null> {
-    this.#withStaleCount ??= new Set(
+    this.#servicesWithStaleCount ??= new Set(
       this.absent.flatMap(({ id, node }) =>
         this.tasks
           .on(id)
@@ -219,7 +230,7 @@ export class Situation {
           ),
       ),
     );
-    return this.#withStaleCount;
+    return this.#servicesWithStaleCount;
   }
 
   /** Returns true if the task is up on its host, whether or not the managers have heard of that. */
@@ -228,15 +239,15 @@ export class Situation {
     return container !== undefined && isUp(container, task);
   }
 
-  /** The names of the services with a running container whose task the managers' store lacks. It reads every container. */
+  /** The names of the services with a running container whose task the store lacks. It reads every container. */
   get withUnknownTasks(): ReadonlySet<string> {
-    if (this.#withUnknownTasks) return this.#withUnknownTasks;
-    this.#withUnknownTasks = new Set();
+    if (this.#servicesWithUnknownTasks) return this.#servicesWithUnknownTasks;
+    this.#servicesWithUnknownTasks = new Set();
     for (const { power, containers } of this.snapshot.machines)
       for (const { name, state, taskId } of power ? containers : [])
         if (state === 'running' && taskId !== null && !this.tasks.get(taskId))
-          this.#withUnknownTasks.add(name.slice(0, name.indexOf('.')));
-    return this.#withUnknownTasks;
+          this.#servicesWithUnknownTasks.add(name.slice(0, name.indexOf('.')));
+    return this.#servicesWithUnknownTasks;
   }
 
   get pausedTasks(): PausedTask[] {
@@ -260,7 +271,7 @@ export class Situation {
   }
 }
 
-/** A manager that has failed on a full disk keeps restarting, but cannot store a vote or an entry. It adds nothing to a majority. */
+/** Hides the Raft state of a manager on a full disk. It cannot store a vote, so it adds nothing to a majority. */
 function asVoter(machine: MachineView, { nodes }: History): MachineView {
   const record = machine.troubles?.diskFull ? nodes.machines.get(machine.name) : undefined;
   return hasFailedOnDisk(record) ? { ...machine, raft: null } : machine;

@@ -1,4 +1,4 @@
-/** Finds the slots of a service whose latest failure is not over yet. */
+/** Finds the slots (replicas) of a service that have not yet recovered from their latest task failure. */
 import type { Micros } from '../../../protocol/events.ts';
 import type { ExitFigures } from '../../../protocol/finding.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
@@ -22,7 +22,7 @@ export const SETTLES_WITHIN = 3 * SECOND;
 
 export const isJob = ({ mode }: ServiceView): boolean => mode.endsWith('job');
 
-/** The longest streak comes first, and of equal ones the oldest, so that the same slot stays in front. */
+/** Returns repeating failures first, and then the oldest, so that the same slot stays in front. */
 export function slotFailures(
   service: ServiceView,
   history: ServiceRecord | undefined,
@@ -66,8 +66,8 @@ export function slotFailures(
 }
 
 /**
- * A task that is Ready has its image and its container, which is all that a Rejected one lacked. That proves nothing if another of
- * the streak got as far, and then failed to start.
+ * A task that is Ready has its image and its container, which is all that a Rejected one lacked. That proves nothing if
+ * another of the streak got as far, and then failed to start.
  */
 function hasPassedRejection({ slot, failure }: TaskRecord, { state }: TaskView, tasks: TaskIndex): boolean {
   if (failure?.kind !== 'rejected' || (state !== 'ready' && state !== 'starting')) return false;
@@ -78,7 +78,10 @@ function hasPassedRejection({ slot, failure }: TaskRecord, { state }: TaskView, 
   return !slot.some(failedToStart);
 }
 
-/** The latest failure, unless it is a rejection in the middle of a crash loop: tasks that land on different nodes can fail in turns. */
+/**
+ * Returns the task whose failure best explains the slot. That is the latest, unless it is a rejection in the middle of
+ * a crash loop: tasks that land on different nodes can fail in turns.
+ */
 function tellingFailure(slot: readonly TaskRecord[]): TaskRecord | undefined {
   const last = slot.findLast(({ failure }) => failure !== null);
   if (last?.failure?.kind !== 'rejected') return last;
@@ -97,10 +100,11 @@ function timeToRecover({ kind, lifetime }: Failure, isRepeating: boolean): Micro
   return SETTLES_WITHIN;
 }
 
-/** `task` is the name of the failed task. */
+/** Collects a failed task's exit code, log line and reason for a finding. `task` is its name. */
 export function exitFigures({ id, node, exited, exitReason }: TaskRecord, failure: Failure, task: string): ExitFigures {
   const { kind, exitCode, streak: count, log } = failure;
-  // The leader's report follows the exit and only repeats its code, so it would change the explanation with every restart.
+  // The leader's report follows the exit and only repeats its code, so it would change the explanation with every
+  // restart.
   const error = exited && log.length === 0 && failure.error.includes('non-zero exit') ? '' : failure.error;
   // A script can outlive a command that the kernel has killed.
   const known =
@@ -113,7 +117,7 @@ export function exitFigures({ id, node, exited, exitReason }: TaskRecord, failur
 const ERROR_WORDS =
   /\b(error|fatal|emerg|panic|exception|denied|refused|not found|no such|cannot|can't|could not|failed)\b/i;
 
-/** Programs often print advice after their error, so the last line with an error beats the very last. */
+/** Returns the last log line with an error word, or else the last line. Programs often print advice after an error. */
 export function tellingLine(log: readonly string[]): string {
   const lines = log.map((line) => line.trim()).filter(Boolean);
   return lines.findLast((line) => ERROR_WORDS.test(line)) ?? lines.at(-1) ?? '';

@@ -1,4 +1,7 @@
-/** Compares demand and capacity for each service that is behind with its work, or just was. */
+/**
+ * Compares demand and CPU capacity for each service that has a backlog of requests, or just had one. The `overloaded`,
+ * `catching-up` and `caught-up` rules report the result. A "worker" here is a service that takes items from a queue.
+ */
 import type { Micros } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import {
@@ -17,11 +20,11 @@ import type { Situation } from './situation.ts';
 
 /** From this share of the capacity, a queue hardly shrinks. */
 const FULL = 0.95;
-/** A task with this multiple of an equal share is not served in turn. */
+/** A task that gets this multiple of an equal share of the requests is not load-balanced evenly. */
 const UNEVEN = 1.5;
 const RECOVERY_TOLD_FOR = 30 * SECOND;
 
-/** A queue server whose workers are behind, or just were. */
+/** A queue server, such as redis, whose workers are behind or just were. */
 interface Queue extends Behind {
   service: ServiceView;
   arriving: number;
@@ -115,7 +118,7 @@ function strainOf(service: ServiceView, queues: readonly Queue[], situation: Sit
   return isShort ? null : { ...strain, stage: 'caught-up', since: Math.max(...told.map(({ until }) => until ?? 0)) };
 }
 
-/** The nodes balance independently, so many can choose the same task in a row while the service has time to spare. */
+/** Returns true if a task's backlog is only a burst: each node balances by itself, so many can pick the same task. */
 function isBurst({ since, until }: Behind, loads: readonly TaskLoad[], full: number, now: Micros): boolean {
   const [age, span] = [Math.floor(now / SECOND) - Math.floor(since / SECOND), BEHIND_AFTER / SECOND];
   if (age + span > ARRIVAL_SECONDS) return (until ?? now) - since < (ARRIVAL_SECONDS - span - 1) * SECOND;
@@ -127,7 +130,7 @@ function isBurst({ since, until }: Behind, loads: readonly TaskLoad[], full: num
 const queueOf = (id: string, queues: readonly Queue[], { snapshot }: Situation): Queue | undefined =>
   queues.find(({ service }) => neighbours(id, 'called', snapshot).includes(service.id));
 
-/** A worker sends its database one request at a time, so the backlog of a slow database is in the worker's queue. */
+/** Returns the queue that this service holds up. A slow database's backlog piles up in its worker's queue. */
 function queueHeldUp(
   { id }: ServiceView,
   loads: readonly TaskLoad[],
@@ -148,7 +151,7 @@ function pauseOf({ id }: ServiceView, { snapshot }: Situation): number {
   return sum(neighbours(id, 'called', snapshot).map(costOf)) / SECOND;
 }
 
-/** A task takes its counts with it, so only the seconds since the last one ended are complete. */
+/** Returns the requests a second. A task's counts end with it, so only the seconds since the last loss are used. */
 function arrivingAt(service: ServiceView, situation: Situation): number {
   const own = (situation.snapshot.taskLoads ?? []).filter((load) => load.service === service.id);
   const loss = latest(recordsOf(service, situation).flatMap(({ stopped, exited }) => [stopped, exited]));

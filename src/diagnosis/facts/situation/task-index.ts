@@ -1,4 +1,4 @@
-/** Finds the tasks of a snapshot by id, node and service. Only rows that have changed since the last snapshot are read. */
+/** Indexes a snapshot's tasks by id, node and service. An update reads only the tasks that have changed. */
 
 import { changedRows } from '../../../lib/row-changes.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
@@ -11,6 +11,7 @@ const ENDED: ReadonlySet<string> = new Set(['complete', 'shutdown', 'failed', 'r
 
 export const hasEnded = ({ state }: TaskView): boolean => ENDED.has(state);
 
+/** Returns true if the task's desired state is one in which the swarm still needs it. */
 export const isWanted = ({ desiredState }: TaskView): boolean =>
   desiredState === 'running' || desiredState === 'ready' || desiredState === 'complete';
 
@@ -71,7 +72,7 @@ export class TaskIndex {
     return [...(this.#byNode.get(nodeId) ?? [])].sort(byName);
   }
 
-  /** The tasks of services that the managers count as running on a node. It is the same list until one of them changes. */
+  /** The service tasks that the managers count as running on a node. It is the same list until one changes. */
   runningOn(nodeId: string): readonly TaskView[] {
     return this.#list(this.#byNode.get(nodeId), (tasks) => tasks.filter((task) => task.serviceId && isRunning(task)));
   }

@@ -1,4 +1,4 @@
-/** The Engine API's facts about nodes that are Down. It cannot tell a dead host from one that is only cut off. */
+/** Describes Down nodes of a watched (real) swarm, whose API cannot distinguish a dead host from a cut-off one. */
 import type { WatchedLoss } from '../../../protocol/finding.ts';
 import { SECOND } from '../history/event-ref.ts';
 import type { Situation } from './situation.ts';
