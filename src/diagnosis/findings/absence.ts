@@ -1,4 +1,4 @@
-/** Selects the failed and the rejoining nodes, and finds the causes of an absence. */
+/** Helpers for the rules about absent nodes: selects the failed and the rejoining ones, and finds the causes. */
 import type { NodeFigures } from '../../protocol/finding.ts';
 import { blockTowards, dropsRaft } from '../../protocol/reachability.ts';
 import type { EventRef } from '../facts/history/event-ref.ts';
@@ -24,7 +24,7 @@ export function failedNodes(situation: Situation, found: Found): AbsentNode[] {
   return situation.absent.filter(({ id, outage }) => !hasDeparted(outage) && !returning.has(id));
 }
 
-/** Returns the figure that tells of the agent of a node that runs and is not heard. */
+/** Returns the finding's `agent` field, which says why a running node's agent is not heard. */
 export function agentOf(
   { name, machine, outage }: AbsentNode,
   { history, isWatched, reach }: Situation,
@@ -35,7 +35,7 @@ export function agentOf(
   return { agent: { error, ...(machine?.dropsReplies && { dropsReplies: true }), ...(cutFrom && { cutFrom }) } };
 }
 
-/** Returns the figure that names a node's further faults. */
+/** Returns the finding's `also` field, which lists the node's further faults. */
 export function alsoOf({ name, machine, outage }: AbsentNode, situation: Situation): Pick<NodeFigures, 'also'> {
   if (!machine || !outage) return {};
   const { reach, history, snapshot } = situation;

@@ -1,4 +1,7 @@
-/** Makes the rules about what `docker stack deploy` has left out. Their notes end when the service is removed or deployed without it. */
+/**
+ * Builds a rule that reports a part of the stack file which `docker stack deploy` has ignored. The note ends when the
+ * service is removed, or deployed without that part.
+ */
 import type { CommandsView } from '../../protocol/command-report.ts';
 import type { FindingCode, FindingFigures } from '../../protocol/finding.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';

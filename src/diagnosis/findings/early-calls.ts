@@ -1,4 +1,7 @@
-/** Decides which failed calls merely came before their target's first start was complete. Findings and views share this rule. */
+/**
+ * Recognises "early calls": requests that failed only because their target service was still starting for the first
+ * time. They are not reported as problems, and the views draw them as waiting.
+ */
 import type { ConnectionView, FailureRun } from '../../protocol/connection-view.ts';
 import type { EarlyCall } from '../../protocol/early-call.ts';
 import type { ServiceView, TaskView } from '../../protocol/snapshot.ts';
@@ -10,10 +13,10 @@ import { GOSSIP, isNamed, RECENT, resolves, targetOf } from './failure-causes.ts
 
 /** A caller that has not tried again this long after its target came up is no longer waiting. */
 const RETRIES_WITHIN = 5 * SECOND;
-/** A deployment creates its next service, and the orchestrator a service's first task, within this time even over slow links. */
+/** A deployment creates its next service, and a service its first task, within this time even over slow links. */
 const NEXT_WRITE_WITHIN = 6 * SECOND;
 
-/** Returns null unless the first start of the connection's target explains its latest failure, and every other recent one. */
+/** Returns the early call if the target's first start explains all recent failures of the connection, else null. */
 export function earlyCallOf(connection: ConnectionView, situation: Situation): EarlyCall | null {
   const { key, lastFailure, lastSuccessAt, failures = [] } = connection;
   if (!lastFailure) return null;
@@ -72,8 +75,8 @@ function isProgressing(task: TaskView, situation: Situation): boolean {
 }
 
 /**
- * Returns true if the caller's stack is still being deployed, and has no service of the dialled name so far. The client reports
- * only the end of a deployment, so one counts as running while its services keep appearing.
+ * Returns true if the caller's stack is still being deployed, and has no service of the dialled name so far. The client
+ * reports only the end of a deployment, so one counts as running while its services keep appearing.
  */
 function mayBeDeployedYet({ from, target, succeeded }: ConnectionView, situation: Situation): boolean {
   const stack = situation.serviceWithId(from?.id ?? '')?.stack;

@@ -1,4 +1,4 @@
-/** Finds the network trouble that a service's own connections met just before its task exited. */
+/** Finds the failed outgoing calls that may explain why a service's task exited, for rules such as `crash-loop`. */
 
 import type { ConnectionView, FailureRun } from '../../protocol/connection-view.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -13,7 +13,7 @@ import type { Entry, Found } from './rule.ts';
 /** A few attempts of a crash loop fit into this time. */
 const USED_WITHIN = 45 * SECOND;
 
-/** The service's requests that failed just before a time, each with the name that it dialled, and when one last succeeded. */
+/** Returns the service's calls that failed just before a time, each with its host name and its last success. */
 function failedCalls(
   service: ServiceView,
   at: Micros,
@@ -28,7 +28,7 @@ function failedCalls(
     .filter(({ run }) => run.since <= at && run.at >= from - JUST_BEFORE);
 }
 
-/** Returns the figures that name whom a service failed to reach just before a time or a span, and tell whether it has reached them since. */
+/** Returns the host that a service failed to reach just before a time or span, and whether it has reached it since. */
 export function unreachedBy(service: ServiceView, at: Micros, situation: Situation, from = at): Unreached {
   const calls = failedCalls(service, at, situation, from)
     .filter(({ host }) => !isOwnName(host, service))
@@ -50,7 +50,7 @@ export function unreachedBy(service: ServiceView, at: Micros, situation: Situati
   };
 }
 
-/** All containers of a service share a connection's record, so the success of one proves nothing while another's requests fail. */
+/** Returns true if no container's calls to the host still fail. They share one record, so one success is no proof. */
 function hasStoppedFailing({ id }: ServiceView, host: string, situation: Situation): boolean {
   const { network, now } = situation.snapshot;
   const containers = network?.endpoints.filter(({ service }) => service === id).length ?? 0;
@@ -62,7 +62,7 @@ function hasStoppedFailing({ id }: ServiceView, host: string, situation: Situati
   );
 }
 
-/** Returns the figure that names the services whose task ended just before this one's, and which this one has reached since. */
+/** Returns the services whose task ended just before this one's, and which this one has reached since. */
 export function regainedBy(service: ServiceView, at: Micros, situation: Situation): { regained?: string[] } {
   const names = (situation.snapshot.network?.connections ?? []).flatMap(({ from, to, target, lastSuccessAt }) =>
     from?.id === service.id &&
@@ -77,7 +77,7 @@ export function regainedBy(service: ServiceView, at: Micros, situation: Situatio
   return names.length > 0 ? { regained: [...new Set(names)].sort() } : {};
 }
 
-/** Returns the figure that names a service which this one has called lately, and which runs no task now. */
+/** Returns a service that this one has called lately, and that runs no task now. */
 export function lackedBy(service: ServiceView, situation: Situation): { lacks?: string } {
   const since = Math.max(situation.now - USED_WITHIN, situation.historyOf(service)?.specChanged?.at ?? 0);
   for (const { from, to, lastSuccessAt, failures = [] } of situation.snapshot.network?.connections ?? []) {
@@ -88,7 +88,7 @@ export function lackedBy(service: ServiceView, situation: Situation): { lacks?: 
   return {};
 }
 
-/** Returns the figure that names a host to which the service's last request has failed. */
+/** Returns a host to which the service's last request has failed. */
 export function stillFailingFor(service: ServiceView, situation: Situation): { stillFailing?: string } {
   const since = Math.max(situation.now - USED_WITHIN, situation.historyOf(service)?.specChanged?.at ?? 0);
   const call = failedCalls(service, situation.now, situation, since).find(

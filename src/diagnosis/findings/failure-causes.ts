@@ -1,4 +1,4 @@
-/** Finds the finding behind a run of failed requests. */
+/** Finds the finding (such as a Down node) that explains a run of failed requests, for the `requests-failing` rule. */
 
 import type { ConnectionView, FailureRun } from '../../protocol/connection-view.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
@@ -18,13 +18,13 @@ export const GOSSIP = 2 * SECOND;
 
 export interface Failing {
   run: FailureRun;
-  /** Null if it is unknown, and undefined if it is known and gone. */
+  /** The finding behind it. Null if the cause is unknown, and undefined if it is known and has ended. */
   cause: Entry | null | undefined;
-  /** The cause strikes a request for which the target waits. */
+  /** The cause affects a further request that the target is waiting for. */
   isPassedOn: boolean;
 }
 
-/** A run of failed requests, with the services at its ends. A client is no `caller`. */
+/** A run of failed requests, with the services at its ends. `caller` is absent for an outside client. */
 interface FailedCall {
   run: FailureRun;
   port: number;
@@ -54,7 +54,7 @@ const loadOf = (id: string | undefined, found: Found): Entry | undefined =>
 
 const unlessOver = (load: Entry): Entry | undefined => (load.code === 'caught-up' ? undefined : load);
 
-/** Returns the finding about the load of this service, or of one that it waits for. A recovery counts while its failures do. */
+/** Returns the load finding of this service or of one that it waits for. A recovery counts while its failures do. */
 export function loadBehind(service: ServiceView | undefined, situation: Situation, found: Found): Entry | undefined {
   if (!service || situation.strains.length === 0) return undefined;
   const loads = chainFrom(service.id, situation.snapshot).flatMap((id) => loadOf(id, found) ?? []);
@@ -78,13 +78,13 @@ export function targetOf({ from, to, target }: ConnectionView, situation: Situat
 export const isNamed = ({ name, networks = [] }: ServiceView, host: string): boolean =>
   name === host || networks.some(({ aliases }) => aliases.includes(host));
 
-/** An alias belongs to one network. */
+/** Returns true if `host` resolves to this service for the caller. An alias is valid on one network only. */
 export const resolves = (caller: ServiceView, { name, networks = [] }: ServiceView, host: string): boolean =>
   networks.some(
     ({ id, aliases }) => (name === host || aliases.includes(host)) && caller.networks?.some((own) => own.id === id),
   );
 
-/** Counts the containers of a service that were started with a published port, and those that were started before it. */
+/** Counts a service's containers that were started with a published port, and those started before it. */
 function containersByPort(
   { id }: ServiceView,
   port: number,
@@ -97,7 +97,7 @@ function containersByPort(
   return { current, old: own.length - current };
 }
 
-/** A locked manager opens no published port. `via` is null if the requests entered at several nodes. */
+/** Returns the finding of a locked manager, which opens no published port. `via` is null for several entry nodes. */
 const lockedEntry = (via: FailureRun['via'], found: Found): Entry | undefined =>
   [...found.withCode('node-silent'), ...found.withCode('node-down')].find(
     ({ subject, figures }) => figures.outage === 'locked' && (via === null || via === subject.name),
@@ -227,7 +227,7 @@ function afterLoss(service: ServiceView, situation: Situation, found: Found): En
     : undefined;
 }
 
-/** The troubles of the target's tasks that can make a request fail in this way. */
+/** Returns the codes of the target's findings that can make a request fail in this way. */
 function taskTroublesBehind({ drop, detail }: FailureRun, isEmpty: boolean): FindingCode[] {
   // One running task is enough for a load balancer.
   if (drop === 'no backend' && !isEmpty) return ['crash-loop', 'unhealthy', 'task-failed'];
@@ -236,7 +236,7 @@ function taskTroublesBehind({ drop, detail }: FailureRun, isEmpty: boolean): Fin
   return ['crash-loop', 'unhealthy', 'task-failed', 'tasks-missing', 'update-running'];
 }
 
-/** A program that has had time to start does not listen on the port. No fault and no other task explains that. */
+/** Returns true if the program has had time to start and does not listen on the port, which no fault explains. */
 export const isRefusedByProgram = ({ refusal }: FailureRun): boolean =>
   refusal?.is === 'other-port' || refusal?.is === 'idle' || refusal?.is === 'loopback';
 
@@ -274,13 +274,13 @@ function causeBehind(
   return undefined;
 }
 
-/** Returns the absence of a node, if the service runs only on such nodes. Its containers still run there, so it lacks no task yet. */
+/** Returns a node's absence if the service runs only on absent nodes. It lacks no task yet, as they still run. */
 function onlyHost({ id, running }: ServiceView, { absent, tasks }: Situation, found: Found): Entry | undefined {
   const hosts = absent.flatMap((node) => tasks.runningOn(node.id).filter(({ serviceId }) => serviceId === id));
   return hosts.length >= running ? found.absenceOf(hosts[0]?.nodeId) : undefined;
 }
 
-/** Returns the absence of a node with a task that was last known to run. An update does not stop what has failed already. */
+/** Returns the absence of a node with a task that was last known to run, even if an update is under way. */
 function lostHost({ id }: ServiceView, { absent, tasks }: Situation, found: Found): Entry | undefined {
   const host = absent.find((node) =>
     tasks.on(node.id).some(({ serviceId, state }) => serviceId === id && state === 'running'),
@@ -288,15 +288,15 @@ function lostHost({ id }: ServiceView, { absent, tasks }: Situation, found: Foun
   return found.get(host?.id, 'node-silent');
 }
 
-/** The request failed because its node does not know the service's tasks. */
+/** Returns true if the request failed because its node does not know the service's tasks. */
 const isUninformed = ({ drop, reason }: FailureRun): boolean =>
   (drop ?? reason) === 'name not found' || drop === 'no backend' || drop === 'no such address';
 
-/** Clients reach a service through its published port. */
+/** Returns true if both share a network, or if the caller is an outside client, which uses a published port. */
 export const shareNetwork = (caller: ServiceView | undefined, target: ServiceView | undefined): boolean =>
   !caller || (caller.networks ?? []).some(({ id }) => target?.networks?.some((own) => own.id === id));
 
-/** Returns the absence of a node with a container of the caller, even a replaced one, that froze before the target's tasks last changed. */
+/** Returns the absence of a node that froze before the target last changed, and runs any container of the caller. */
 function frozenCaller(
   { run, caller, target }: FailedCall,
   { absent, history }: Situation,
@@ -312,11 +312,14 @@ function frozenCaller(
   return found.absenceOf(frozen?.id);
 }
 
-/** Returns the absence of the node from which all the requests were sent. Its containers have been replaced, and run on unseen. */
+/** Returns the finding of a Down node that sent all the requests, from replaced containers that still run. */
 const oldCaller = ({ run, caller }: FailedCall, { machineNamed }: Situation, found: Found): Entry | undefined =>
   caller && found.get(machineNamed(run.via ?? '')?.nodeId, 'node-down');
 
-/** Gossip finds a way around a single cut link. Behind a firewall or a partition, a node does not learn the names and tasks of a service that it could otherwise reach. */
+/**
+ * Returns the firewall or partition that keeps a node from learning the service's tasks. Gossip finds a way around a
+ * single cut link.
+ */
 function blockedGossip(
   { run, caller, target }: FailedCall,
   { machineNamed, tasks, history }: Situation,

@@ -1,4 +1,7 @@
-/** The traits of every code. They import neither rules nor words, so both the worker and the page can read them. */
+/**
+ * Looks up the traits of each kind of finding, which say how it is ranked and shown (see `traits.ts`). Traits import
+ * neither rules nor texts, so both the worker and the page can read them.
+ */
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import * as allTraits from './all-traits.ts';
 import { DEFAULT_TRAITS, type OwnTraits, type Told, type Traits } from './traits.ts';
@@ -15,13 +18,16 @@ export function toldAs(finding: Finding, findings: readonly Finding[] = []): Tol
   return typeof told === 'function' ? told(finding, findings) : told;
 }
 
-/** The findings that explain a shortage, the most telling first. */
+/** The codes of the findings that can explain missing tasks, the most informative first. */
 export const SHORTAGES: readonly FindingCode[] = Object.entries(TRAITS)
   .flatMap(([code, { shortage }]) => (shortage ? { code: code as FindingCode, order: shortage.order } : []))
   .sort((a, b) => a.order - b.order)
   .map(({ code }) => code);
 
-/** A swarm that has recovered has its tasks and its data. Lost nodes stay away, and failed requests are listed for some seconds more. */
+/**
+ * Returns true if the swarm may be called recovered despite this finding. It needs its tasks and its data, but lost
+ * nodes may stay away, and failed requests are listed for some seconds more.
+ */
 export const allowsRecovery = ({ code, severity }: Pick<Finding, 'code' | 'severity'>): boolean =>
   severity === 'note'
     ? code !== 'volume-left-behind' && TRAITS[code].failure === null

@@ -1,4 +1,4 @@
-/** Looks up a finding's words, and adapts them to the other findings of the moment. */
+/** Returns the user-facing text of a finding (a detected problem or note), adapted to the other current findings. */
 
 import type { ObjectRef } from '../../protocol/events.ts';
 import { type Finding, type FindingCode, type FindingOf, isLostForGood } from '../../protocol/finding.ts';
@@ -22,7 +22,7 @@ type ShownWords = Record<'symptom' | 'cause' | 'details' | 'command' | 'remedy',
   caption?: CaptionLines;
 };
 
-/** `findings` are all current ones. */
+/** Returns the final text of a finding. `findings` are all current ones. */
 export function wordsOf(finding: Finding, findings: readonly Finding[]): ShownWords {
   const { kind, name } = finding.subject;
   const listing = kind === 'service' ? servicePs(name) : 'docker node ls';

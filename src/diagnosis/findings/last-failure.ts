@@ -1,4 +1,4 @@
-/** The user's last failure is a command or a request. It counts until the next command or fault, or for a while. */
+/** Returns the user's last failed command or request. It is reported for 20 s, or until the next command or fault. */
 import type { CommandsView } from '../../protocol/command-report.ts';
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { FailedRequest } from '../../protocol/network-view.ts';

@@ -1,4 +1,4 @@
-/** Finds the slots of a service that its restart policy leaves empty. */
+/** Finds the slots (replicas) of a service that stay empty because its restart policy allows no new task. */
 
 import type { ServiceView, TaskView } from '../../protocol/snapshot.ts';
 import { hasSlot, nameOf } from '../../protocol/task-slot.ts';
@@ -21,7 +21,8 @@ export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[
   const most = Math.max(service.left ?? 0, unwantedSlots(service, situation));
   const troubled = situation.historyOf(service)?.troubled;
   if (most === 0 || !troubled?.size) return [];
-  // An older task can outlive many newer ones, as when a start-first update fails, and the history keeps only the newest.
+  // An older task can outlive many newer ones, as when a start-first update fails, and the history keeps only the
+  // newest.
   const filled = new Set(
     situation.snapshot.tasks.filter((task) => task.serviceId === service.id && isWanted(task)).map(({ slot }) => slot),
   );
@@ -38,7 +39,7 @@ export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[
   return slots.slice(0, most);
 }
 
-/** The orchestrator of a replicated job creates another task for each that is missing, until the attempts are used up. */
+/** Returns true if a replicated job has used up its attempts. Until then, each missing task is created again. */
 function hasGivenUp(job: ServiceView, situation: Situation): boolean {
   const quiet = situation.now - (situation.historyOf(job)?.lastEvent.at ?? 0);
   return job.restarts !== undefined && openTasks(job, situation).length === 0 && quiet >= SECOND;
@@ -51,7 +52,7 @@ export function openTasks({ id, jobIteration }: ServiceView, { tasks }: Situatio
     .sort(byName);
 }
 
-/** `left` counts only tasks that ended by themselves, and not those that were lost with their node or drained. */
+/** Counts the slots without a wanted task. `ServiceView.left` omits those lost with their node or drained. */
 function unwantedSlots({ id, mode, desired, running, live }: ServiceView, { tasks, isWatched }: Situation): number {
   return mode === 'replicated' && !isWatched ? desired - (live ?? running) - tasks.waiting(id).length : 0;
 }

@@ -41,5 +41,10 @@ export function pairsOf(links: readonly LinkView[] | undefined): Pairs {
 
 function onePerPair(links: readonly LinkView[]): LinkView[] {
   const seen = new Set<string>();
-  return links.filter(({ from, to }) => seen.size < seen.add(pairOf(from, to)).size);
+  return links.filter(({ from, to }) => {
+    const key = pairOf(from, to);
+    const isFirst = !seen.has(key);
+    seen.add(key);
+    return isFirst;
+  });
 }

@@ -1,4 +1,4 @@
-/** How the findings of one moment relate to each other, and to the story. */
+/** Queries on how findings (detected problems) cause each other, and which of them the caption should prefer. */
 import type { Finding } from '../../protocol/finding.ts';
 import type { StoryView } from '../../protocol/story.ts';
 
@@ -11,11 +11,11 @@ export const effectsOf = ({ id }: Finding, findings: readonly Finding[]): Findin
 
 type Stated = Pick<Finding, 'code' | 'subject'>;
 
-/** The Pending tasks of a service in a crash loop keep being replaced by younger ones, so the loop speaks for them. */
+/** Returns true for the Pending tasks of a service in a crash loop. The loop's finding is shown instead. */
 export const isBetweenAttempts = ({ code, subject }: Stated, all: readonly Stated[]): boolean =>
   code === 'unschedulable' && all.some((one) => one.code === 'crash-loop' && one.subject.id === subject.id);
 
-/** One fault can leave several services waiting. One whose requests fail speaks for the others. */
+/** Returns true if another waiting service should be shown instead, because its requests fail. */
 export function yieldsWhileWaiting(finding: Finding, findings: readonly Finding[]): boolean {
   const isMissed = (one: Finding): boolean =>
     one.code === finding.code &&
@@ -26,7 +26,7 @@ export function yieldsWhileWaiting(finding: Finding, findings: readonly Finding[
 
 const LOAD_CODES: readonly string[] = ['overloaded', 'catching-up', 'caught-up'];
 
-/** Returns true if the requests of a loaded service, or of its callers, fail for a reason that more capacity would not remove. */
+/** Returns true if an overloaded service's requests, or its callers', would also fail with more capacity. */
 export function failsRegardlessOfLoad(load: Finding, findings: readonly Finding[]): boolean {
   if (!LOAD_CODES.includes(load.code)) return false;
   const services = [load.subject.name, ...(load.code === 'overloaded' ? load.figures.callers : [])];
@@ -38,7 +38,7 @@ export function failsRegardlessOfLoad(load: Finding, findings: readonly Finding[
   });
 }
 
-/** A finding about load says whether a change was enough, which matters more than the recap of that change. */
+/** Returns true if this finding about load says whether a scaling was enough. It then replaces the story's recap. */
 export function judgesRecap({ id }: Finding, { phase, findings }: StoryView): boolean {
   if (phase.is !== 'recap' || phase.blockedBy || phase.outcome.is === 'quorum') return false;
   const { outcome } = phase;

@@ -1,4 +1,4 @@
-/** Says why a request ended where the engine saw it end. */
+/** Classifies why the user's request failed, such as an unknown name or an unpublished port, for `request-failed`. */
 
 import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
 import type { RequestEnd } from '../../protocol/finding.ts';

@@ -1,4 +1,8 @@
-/** The types of rules and their reports. A rule reads the situation and the findings of the rules before it, and changes nothing. */
+/**
+ * The types and builders of rules. A rule detects one kind of finding, which is a problem, a change in progress or a
+ * note about the cluster. It reads the situation (a snapshot with its history) and the findings of earlier rules, and
+ * changes nothing. Each folder here has a rule (`rule.ts`), its text (`words.ts`) and its ranking (`traits.ts`).
+ */
 import type { EventId } from '../../protocol/events.ts';
 import type { FindingCode, FindingFigures, Severity, Subject } from '../../protocol/finding.ts';
 import type { MachineView, ServiceView } from '../../protocol/snapshot.ts';
@@ -8,31 +12,33 @@ import type { Traits } from './traits.ts';
 
 export interface Rule<Code extends FindingCode> {
   /**
-   * `api`: what the Engine API reports is enough, so the rule also runs on a watched swarm. `nothing`: it runs even while that
-   * swarm cannot be read, when its last known state proves nothing.
+   * The data that the rule needs.
+   * - `simulator`: the true state of the hosts.
+   * - `api`: only the Engine API, so it also runs on a real swarm under `swarmscope watch`.
+   * - `nothing`: it runs even while that swarm cannot be read.
    */
   needs: 'nothing' | 'api' | 'simulator';
   find(situation: Situation, found: Found): Report<Code>[];
 }
 
-/** A finding as its rule states it. */
+/** A finding as its rule returns it. `figures` is the data from which `words.ts` builds the text. */
 export interface Report<Code extends FindingCode = FindingCode> {
   severity: Severity;
   subject: Subject;
-  /** Tells apart several findings of one code about one subject. */
+  /** Distinguishes several findings with the same code and subject. */
   key?: string;
-  /** Null if it began before the history did. An id of 0 gives a time without an event. */
+  /** When it began, or null if that was before the history did. An id of 0 gives a time without an event. */
   since: EventRef | null | undefined;
-  /** Set if `since` is not the beginning of what the finding's words say. */
+  /** Set if `since` is not when the state that the text describes began. */
   isUndated?: boolean;
-  /** In order of preference. The first that precedes this finding is its cause. */
+  /** Possible causes, in order of preference. The first that precedes this finding is taken. */
   causes?: readonly (Entry | EventRef | null | undefined)[];
-  /** Defaults to the event of `since`. */
+  /** The event that "Why?" opens. The default is the event of `since`. */
   event?: EventId;
   figures: FindingFigures[Code];
 }
 
-/** A report whose beginning and cause have been settled. */
+/** A finding whose start and cause have been resolved. This is the internal form of `Finding`. */
 export type Entry<Code extends FindingCode = FindingCode> = {
   [One in Code]: Pick<Report<One>, 'severity' | 'subject' | 'figures' | 'isUndated'> & {
     id: string;
@@ -49,7 +55,7 @@ export type Entry<Code extends FindingCode = FindingCode> = {
 export const isEntry = (cause: Entry | EventRef | null | undefined): cause is Entry =>
   Boolean(cause && 'code' in cause);
 
-/** The findings so far. */
+/** The findings of the rules that have run so far, indexed by subject. */
 export class Found {
   readonly all: Entry[] = [];
   readonly #bySubject = new Map<string, Entry[]>();
@@ -79,17 +85,17 @@ export class Found {
     return this.all.filter((entry) => entry.code === code) as Entry<Code>[];
   }
 
-  /** Why a node takes no part in the swarm. */
+  /** Returns the finding that says why a node takes no part in the swarm. */
   absenceOf(nodeId: string | null | undefined): Entry | undefined {
     return this.get(nodeId, 'node-left', 'node-down', 'node-silent', 'node-rejoining');
   }
 
-  /** Why a slot of the service stays empty. */
+  /** Returns the finding that says why a slot of the service stays empty. */
   obstacleOf(serviceId: string): Entry | undefined {
     return this.about(serviceId).find(({ traits: { failure } }) => failure !== null && failure !== 'service');
   }
 
-  /** Why the swarm cannot react. */
+  /** The finding that says why the swarm has no working leader. */
   get standstill(): Entry | undefined {
     return this.get(CLUSTER.id, 'quorum-lost', 'no-manager', 'no-leader');
   }
@@ -103,7 +109,7 @@ export const nodeSubject = (id: string, name: string): Subject => ({ kind: 'node
 
 export const machineSubject = ({ nodeId, name }: MachineView): Subject => nodeSubject(nodeId ?? name, name);
 
-/** Makes a rule that looks at one service at a time. */
+/** Builds a rule that calls `check` for each service. It returns null if there is nothing to report. */
 export function serviceRule<Code extends FindingCode>(
   needs: Rule<Code>['needs'],
   check: (service: ServiceView, situation: Situation, found: Found) => Omit<Report<Code>, 'subject'> | null,
@@ -118,13 +124,13 @@ export function serviceRule<Code extends FindingCode>(
   };
 }
 
-/** `fault` is the key under which the host's history has the input that began it. The severity defaults to `problem`. */
+/** `fault` is the key in `MachineRecord.faults` of the event that began it. The severity defaults to `problem`. */
 type FaultReport<Code extends FindingCode> = Pick<Report<Code>, 'key' | 'figures'> & {
   fault: string;
   severity?: Severity;
 };
 
-/** Makes a rule for a fault of a host, which begins with an input and has that as its cause. */
+/** Builds a rule for a host's fault, such as a full disk. The command or injected fault that began it is the cause. */
 export function faultRule<Code extends FindingCode>(
   check: (machine: MachineView, situation: Situation) => FaultReport<Code>[],
 ): Rule<Code> {
@@ -140,5 +146,5 @@ export function faultRule<Code extends FindingCode>(
   };
 }
 
-/** Such a node has no known outage, and can be heard again through another manager. */
+/** Returns true for a silent node without a known outage, which may be heard again through another manager. */
 export const isUnheard = (entry: Entry): boolean => entry.code === 'node-silent' && entry.figures.outage === null;

@@ -1,4 +1,4 @@
-/** All rules. A finding can name only findings of earlier rules as its cause, so causes never form a cycle. */
+/** Lists the rules that detect findings, in running order. Causes come from earlier rules, so they form no cycle. */
 
 import type { FindingCode } from '../../protocol/finding.ts';
 import { addressUnreachable } from './address-unreachable/rule.ts';

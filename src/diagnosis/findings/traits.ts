@@ -1,3 +1,7 @@
+/**
+ * Traits say how each kind of finding (a detected problem or note) is ranked and shown. The caption is the two lines of
+ * text that explain the cluster. It usually shows a story, which is a change in progress, and then the story's recap.
+ */
 import type { Finding } from '../../protocol/finding.ts';
 import type { OutageKind } from '../../protocol/outage-span.ts';
 import type { StoryView } from '../../protocol/story.ts';
@@ -39,22 +43,22 @@ export type Told =
 
 /** How the rest of the program treats the findings of one code. */
 export interface Traits {
-  /** It begins with one event. Otherwise it is dated by a part of the trouble, which can be far from its beginning. */
+  /** One event marks its start. Otherwise its start is estimated from a part of the problem, and can be far off. */
   isDated: boolean;
   harm: (typeof HARMS)[number];
-  /** It comes and goes with each attempt. If it counted as an effect at once, two problems would take turns in the caption. */
+  /** It comes and goes with each attempt. It affects the ranking only after a while, to keep the caption steady. */
   isFleeting: boolean;
-  /** Its part in the caption, which may depend on its figures. */
+  /** Its role in the caption, which may depend on the finding's data. */
   told: Told | ((finding: Finding, findings: readonly Finding[]) => Told);
-  /** Returns true if it says more than this story, and so takes the caption from it. */
+  /** Returns true if it is more informative than this story, and replaces it in the caption. */
   outranksStory(finding: Finding, story: StoryView): boolean;
-  /** Returns true if another of the findings speaks for it in the caption. */
+  /** Returns true if the caption should show another of the findings instead. */
   yields(finding: Finding, findings: readonly Finding[]): boolean;
-  /** Its mark on the timeline, also while Swarm is dealing with it. With null, it is an outage only while it is a problem. */
+  /** Its mark on the timeline, even while Swarm is handling it. With null, only a `problem` is marked. */
   outage: OutageKind | null;
   /**
-   * The part of the setup whose change it describes, for a lesson that has gone astray, the failure test and Why.
-   * `node` is a node's entry in the swarm, and `absence` keeps a node from being heard.
+   * The part of the cluster whose change it describes. Lessons, the failure test and the Why tab filter by it. `node`
+   * is a node's entry in the swarm, and `absence` keeps a node from being heard.
    */
   aspect: 'node' | 'absence' | 'availability' | 'firewall' | 'hardware' | 'link' | 'replicas' | null;
   /**
@@ -66,8 +70,8 @@ export interface Traits {
    */
   failure: 'waiting' | 'repeating' | 'final' | 'service' | null;
   /**
-   * Set if the failure test may explain missing tasks by it. The lowest `order` is the most telling.
-   * `isDeadEnd`: it is about a service, which Swarm does not get out of it by itself.
+   * Set if the failure test may give it as the reason for missing tasks. The lowest `order` is preferred. `isDeadEnd`
+   * is true if it is about a service, and Swarm cannot resolve it by itself.
    */
   shortage: { order: number; isDeadEnd: boolean } | null;
   /** It makes a request wait for its timeout. */

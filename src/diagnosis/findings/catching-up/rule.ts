@@ -1,4 +1,4 @@
-/** A service has enough capacity again, and works off its queues. */
+/** A service has enough capacity again, and works off its queues. This rule reports that as a finding. */
 import { latest } from '../../facts/history/event-ref.ts';
 import { recordsOf } from '../../facts/situation/strains.ts';
 import { lossBefore } from '../overloaded/rule.ts';

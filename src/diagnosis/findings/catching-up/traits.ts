@@ -1,3 +1,4 @@
+/** The ranking and display of the finding that a service works off its backlog. ../traits.ts explains each field. */
 import { failsRegardlessOfLoad, judgesRecap } from '../relations.ts';
 import type { OwnTraits } from '../traits.ts';
 

@@ -1,4 +1,4 @@
-/** A service has worked off its queues within the last 30 s. */
+/** A service has worked off its queues within the last 30 s. This rule reports that as a finding. */
 import { type Rule, serviceSubject } from '../rule.ts';
 
 export const caughtUp: Rule<'caught-up'> = {

@@ -1,4 +1,4 @@
-/** A health check looks up its own service, which enters DNS only once it is healthy. */
+/** A health check looks up its own service, which enters DNS only once it is healthy. This rule reports it. */
 import { SECOND } from '../../facts/history/event-ref.ts';
 import { isNamed } from '../failure-causes.ts';
 import { serviceRule } from '../rule.ts';
@@ -9,7 +9,8 @@ const CHECK_TIME = 30 * SECOND;
 export const checkNeedsOwnName = serviceRule<'check-needs-own-name'>('simulator', (service, { snapshot }, found) => {
   const unhealthy = found.get(service.id, 'unhealthy');
   if (!unhealthy || service.running > 0 || !service.networks) return null;
-  // The program may look up its own name as well, so the check has to mention it. Of an image's check, only the output is known.
+  // The program may look up its own name as well, so the check has to mention it. Of an image's check, only the output
+  // is known.
   const check = `${service.healthCheck ?? ''} ${unhealthy.figures.output}`;
   const hosts = check.split(/:\/\/|[\s'"@=]/).map((word) => word.split(/[:/;]/)[0]);
   const lookup = snapshot.network?.connections.find(

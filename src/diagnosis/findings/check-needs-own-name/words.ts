@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a health check calls its own service. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import type { Words } from '../../words/findings/words.ts';
 

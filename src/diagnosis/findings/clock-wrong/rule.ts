@@ -1,4 +1,4 @@
-/** A node's clock runs at a wrong rate, or shows a wrong time. */
+/** A node's clock runs at a wrong rate, or shows a wrong time. This rule reports that as a finding. */
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { latest } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';

@@ -1,4 +1,4 @@
-/** The latest command failed, and only its error or exit status is known. */
+/** The latest command failed, and only its error or exit status is known. This rule reports that as a finding. */
 import { gistOf } from '../command-refused/refusals.ts';
 import { lastFailure } from '../last-failure.ts';
 import { machineSubject, type Rule } from '../rule.ts';

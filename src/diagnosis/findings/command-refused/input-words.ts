@@ -1,4 +1,4 @@
-/** Explains the errors that come before the swarm is asked: those of the shell, of a file and of the client. */
+/** Explains the errors that occur before a command reaches the swarm: those of the shell, a file or the client. */
 import { t } from '@lingui/core/macro';
 import type { Explanation } from '../../words/findings/words.ts';
 
@@ -51,7 +51,7 @@ function causeOf(reason: InputError, name: string, kind: string): string {
       const section = `${kind}s:`;
       return t`A service uses ${name}, which the file also has to declare under a top-level \`${section}\`.`;
     }
-    // Their misfit has the words.
+    // `misfit-words.ts` explains these.
     case 'misfit':
     case 'outside-deploy':
       return '';

@@ -1,4 +1,4 @@
-/** Names the word that does not fit, and shows the form that the definition expects. */
+/** Explains a usage error (a `Misfit`) in a command or a stack file: names the wrong word, and shows the right form. */
 import { t } from '@lingui/core/macro';
 import type { Misfit } from '../../../protocol/command-report.ts';
 import type { FindingWords } from '../../words/findings/words.ts';

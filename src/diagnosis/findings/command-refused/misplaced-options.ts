@@ -1,4 +1,4 @@
-/** The options of `docker run` whose counterparts for a service cannot be told from their names. */
+/** Maps options of `docker run` to their `docker service` counterparts, to explain an "unknown flag" error. */
 
 /** The spellings of an option of `docker run`, and its counterparts for a new service and for an update. */
 const COUNTERPARTS: readonly (readonly [given: string, create: string, update?: string])[] = [

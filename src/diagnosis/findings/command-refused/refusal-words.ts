@@ -1,4 +1,4 @@
-/** Explains why Docker refused a command. Docker's own message stays in the terminal, so these sentences give the rule behind it. */
+/** Explains why Docker refused a command. Its own message is in the terminal, so these give the rule behind it. */
 
 import { t } from '@lingui/core/macro';
 import { onlyReads } from '../../../protocol/command-report.ts';
@@ -44,7 +44,7 @@ function serviceCommandFor(command: string, service: string): string | null {
   return ['start', 'stop', 'kill'].includes(verb) ? 'docker service scale' : null;
 }
 
-/** `node` is the host whose daemon the command was for. */
+/** Explains a `docker stack` command that was given the name of a service. */
 function serviceAsStack(command: string, name: string): Explanation {
   const verb = command.split(' ').at(-1) ?? '';
   const instead = verb === 'services' ? 'docker service ls' : `docker service ${verb} ${name}`;

@@ -1,4 +1,4 @@
-/** Recognises the commonest errors of `docker` commands by Docker's own words. */
+/** Classifies the commonest errors of `docker` commands by their message, for the `command-refused` rule. */
 import { type CommandError, type Misfit, onlyReads } from '../../../protocol/command-report.ts';
 import type { Refusal } from '../../../protocol/finding.ts';
 import { counterpartOf } from './misplaced-options.ts';
@@ -107,7 +107,7 @@ export function refusalOf(
   return message === 'command not found' ? { reason: 'no-command', names: [], user: '' } : null;
 }
 
-/** Programs know two kinds of misfit by names of their own. */
+/** Returns the reason for a usage error. Two kinds have codes of their own, which scripts rely on. */
 function reasonOf({ is, form, isSimilar }: Misfit): Refusal {
   if (is === 'misplaced-key' && form.includes('.deploy.')) return 'outside-deploy';
   return is === 'option' && isSimilar ? 'misplaced-option' : 'misfit';

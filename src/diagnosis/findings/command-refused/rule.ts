@@ -20,7 +20,7 @@ const ABOUT_MANAGERS: readonly Refusal[] = [
   'out-of-contact',
 ];
 
-/** The snapshot shows only one of several swarms, and says nothing about the nodes of another. */
+/** Returns true if the host is in another swarm than the one that the snapshot shows. */
 export const isInOtherSwarm = ({ nodeId }: MachineView, situation: Situation, found: Found): boolean =>
   nodeId !== null && !situation.nodeWithId(nodeId) && found.get(CLUSTER.id, 'several-swarms') !== undefined;
 
@@ -79,7 +79,7 @@ export const commandRefused: Rule<'command-refused'> = {
   },
 };
 
-/** Returns the service behind the ID or port in Docker's error, or the task whose name or ID was taken for a container's. */
+/** Returns the service behind the ID or port in Docker's error, or the task that was mistaken for a container. */
 function userOf(reason: Refusal, user: string, name: string, situation: Situation): string {
   const { snapshot, tasks } = situation;
   if (reason === 'network-in-use') return situation.serviceWithId(tasks.get(user)?.serviceId ?? user)?.name ?? '';
@@ -96,7 +96,7 @@ const anyManager = ({ reach, snapshot }: Situation): string | undefined =>
   reach.leader ??
   (reach.group[0] ?? snapshot.machines.find(({ role, swarm }) => role === 'manager' || swarm === 'locked'))?.name;
 
-/** Some reasons describe the node, which can change without a command. Returns null once the reason has ceased to hold. */
+/** Updates a reason that depends on the node's present state. Returns null once it no longer holds. */
 function currentReason(
   reason: Refusal,
   machine: MachineView,

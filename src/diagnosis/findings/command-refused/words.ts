@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that Docker has refused a command. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { onlyReads } from '../../../protocol/command-report.ts';
 import type { FindingFigures, Refusal } from '../../../protocol/finding.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that the user's command is blocked. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { servicePs } from '../../words/findings/service-words.ts';
 import type { Words } from '../../words/findings/words.ts';

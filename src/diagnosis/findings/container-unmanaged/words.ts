@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a task's container was restarted by hand. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { shortContainerName, shortId } from '../../words/docker-terms.ts';
 import { run } from '../../words/findings/remedy.ts';

@@ -1,6 +1,6 @@
 /**
- * A service's tasks keep exiting and being replaced. A slot's loop is one finding, from its first exit until a task
- * stays up.
+ * A service's tasks keep exiting and being replaced. This rule detects that, and words.ts has the text for the user. A
+ * slot's loop is one finding, from its first exit until a task stays up.
  */
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { exitFigures, isJob } from '../../facts/situation/slot-failures.ts';

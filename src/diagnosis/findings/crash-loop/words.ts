@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a service's tasks keep exiting. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { exitExplanation } from '../../words/findings/task-words.ts';
@@ -20,7 +21,7 @@ export const words: Words<'crash-loop'> = ({ subject: { name: service }, figures
   };
 };
 
-/** A failed request need not be the reason for the exit, so it is stated beside the log. */
+/** Adds advice about a dependency. A failed request need not be the reason for the exit, so the log stays too. */
 function dependency(figures: FindingFigures['crash-loop']): Partial<Explanation> {
   const { unreached, isReached, regained = [], lacks, stillFailing } = figures;
   const target = (!isReached && unreached) || lacks || stillFailing || listOf(regained) || unreached;

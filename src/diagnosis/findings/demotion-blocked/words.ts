@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a manager cannot be demoted yet. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import type { Words } from '../../words/findings/words.ts';
 import { listOf } from '../../words/wording.ts';

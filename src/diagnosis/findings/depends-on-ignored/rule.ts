@@ -1,4 +1,4 @@
-/** Swarm ignores the stack file's `depends_on`. */
+/** Swarm ignores the stack file's `depends_on`. This rule detects that, and words.ts has the text for the user. */
 import { deployedRule } from '../deployed-rule.ts';
 
 export const dependsOnIgnored = deployedRule<'depends-on-ignored'>(({ dependsOn }, { stack }, { snapshot }) => {

@@ -1,4 +1,4 @@
-/** A host's disk has no space left. */
+/** A host's disk has no space left. This rule detects that, and words.ts has the text for the user. */
 import { hasFailedOnDisk } from '../../facts/history/node-history.ts';
 import { faultRule } from '../rule.ts';
 

@@ -1,4 +1,4 @@
-/** A manager's disk writes slowly. */
+/** A manager's disk writes slowly. This rule detects that, and words.ts has the text for the user. */
 import { faultRule } from '../rule.ts';
 
 /** From this time for each write, a user notices that changes wait. */

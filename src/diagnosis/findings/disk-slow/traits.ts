@@ -1,3 +1,4 @@
+/** The ranking and display of the finding that a manager's disk is slow. ../traits.ts explains each field. */
 import type { OwnTraits } from '../traits.ts';
 
 export const traits: OwnTraits = { aspect: 'hardware' };

@@ -1,6 +1,6 @@
 /**
- * A service uses variables from `.env`, which `docker stack deploy` does not read. Any later change of its tasks may
- * have supplied the values, and ends the finding.
+ * A service uses variables from `.env`, which `docker stack deploy` does not read. This rule detects that, and words.ts
+ * has the text for the user. Any later change of its tasks may have supplied the values, and ends the finding.
  */
 import { deployedRule } from '../deployed-rule.ts';
 

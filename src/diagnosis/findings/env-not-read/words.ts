@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a stack has not read `.env`. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { dotEnvRemedy } from '../../words/findings/refusal-words.ts';
 import type { Words } from '../../words/findings/words.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that an idle connection was dropped. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { explanationOf, type Words } from '../../words/findings/words.ts';
 import { idleRemedy } from '../../words/network-remedies.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that only one node has an image. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { shortImageName } from '../../words/docker-terms.ts';
 import { run } from '../../words/findings/remedy.ts';

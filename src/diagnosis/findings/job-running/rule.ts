@@ -1,4 +1,7 @@
-/** A job has tasks left to complete. It is stuck once all that are under way are on nodes that are Down or removed, because nothing replaces them. */
+/**
+ * A job has tasks left to complete. This rule detects that, and words.ts has the text for the user. It is stuck once
+ * all that are under way are on nodes that are Down or removed, because nothing replaces them.
+ */
 
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';

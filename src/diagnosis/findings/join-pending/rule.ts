@@ -1,6 +1,6 @@
 /**
- * A `docker swarm join` has timed out, and its node keeps trying. The finding ends when the daemon restarts, and does
- * not cover a promotion.
+ * A `docker swarm join` has timed out, and its node keeps trying. This rule detects that, and words.ts has the text for
+ * the user. The finding ends when the daemon restarts, and does not cover a promotion.
  */
 
 import type { MachineView } from '../../../protocol/snapshot.ts';

@@ -1,4 +1,4 @@
-/** Links between hosts are slow, lossy or clogged. */
+/** Links between hosts are slow, lossy or clogged. This rule detects that, and words.ts has the text for the user. */
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { earliest } from '../../facts/history/event-ref.ts';
 import { SLOW_FROM_MS } from '../../facts/history/link-history.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a link is slow or lossy. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { undoTc } from '../../words/findings/network-words.ts';

@@ -1,4 +1,4 @@
-/** A manager has stopped with an error, although its daemon runs. */
+/** A manager has stopped with an error, although its daemon runs. This rule reports that as a finding. */
 import { machineSubject, type Rule } from '../rule.ts';
 
 export const managerStopped: Rule<'manager-stopped'> = {

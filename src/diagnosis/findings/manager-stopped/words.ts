@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a manager has stopped with an error. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { errorText } from '../../words/docker-terms.ts';
 import type { Words } from '../../words/findings/words.ts';

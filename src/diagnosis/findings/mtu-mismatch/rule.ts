@@ -1,4 +1,4 @@
-/** A host's MTU is too small for full overlay packets. */
+/** A host's MTU is too small for full overlay packets. This rule reports that as a finding. */
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { OverlayView } from '../../../protocol/network-view.ts';
 import { faultRule } from '../rule.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a host's MTU is too small. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import type { Words } from '../../words/findings/words.ts';
 import { mtuRemedy } from '../../words/network-remedies.ts';

@@ -1,4 +1,4 @@
-/** A service without a name has a well-known image as its command, so `--name` may be missing. */
+/** A service without a name has a well-known image as its command, so `--name` may be missing. This rule reports it. */
 import { isWellKnown } from '../../../images/catalogue/spelling.ts';
 import { serviceRule } from '../rule.ts';
 

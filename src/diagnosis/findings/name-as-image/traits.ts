@@ -1,3 +1,4 @@
+/** The ranking and display of the finding that a name was taken for the image. ../traits.ts explains each field. */
 import type { OwnTraits } from '../traits.ts';
 
 export const traits: OwnTraits = { told: 'as-cause' };

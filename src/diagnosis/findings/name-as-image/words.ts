@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a name was taken for the image. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import type { Words } from '../../words/findings/words.ts';
 

@@ -1,4 +1,6 @@
-/** Several services have the same name or alias on one network. A stack gives each service its short name as an alias. */
+/**
+ * Several services have the same name or alias on one network. A stack gives each service its short name as an alias.
+ */
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
@@ -29,7 +31,7 @@ export const nameShared: Rule<'name-shared'> = {
     }),
 };
 
-/** The list of services is the same object until one of them changes. */
+/** Caches the result. The list of services is the same object until one of them changes. */
 const known = new WeakMap<readonly ServiceView[], SharedName[]>();
 
 /** A service without a running task is not in DNS. */

@@ -1,6 +1,6 @@
 /**
- * No node is eligible for a global service. Its orchestrator creates tasks only for eligible nodes, so none is even
- * Pending.
+ * No node is eligible for a global service. This rule detects that, and words.ts has the text for the user. Its
+ * orchestrator creates tasks only for eligible nodes, so none is even Pending.
  */
 import { isAfter, SECOND } from '../../facts/history/event-ref.ts';
 import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that no node suits a global service. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { forceUpdate } from '../../words/findings/remedy.ts';
 import { constraintRemedy } from '../../words/findings/service-words.ts';

@@ -1,4 +1,4 @@
-/** The managers have a quorum, but no leader. */
+/** The managers have a quorum, but no leader. This rule detects that, and words.ts has the text for the user. */
 import { allRunningContainers, electedManager } from '../../../protocol/reachability.ts';
 import { type EventRef, earliest, latest, SECOND } from '../../facts/history/event-ref.ts';
 import { raftPortClosed } from '../../facts/history/node-history.ts';

@@ -1,3 +1,4 @@
+/** The ranking and display of the finding that the managers have no leader. ../traits.ts explains each field. */
 import type { OwnTraits } from '../traits.ts';
 
 export const traits: OwnTraits = { outage: 'leader' };

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that the managers have no leader. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { keepRunning, lastResort } from '../../words/findings/cluster-words.ts';
 import type { Words } from '../../words/findings/words.ts';

@@ -1,4 +1,4 @@
-/** Workers remain, but the last manager has left or lost its state. */
+/** Workers remain, but the last manager has left or lost its state. This rule reports that as a finding. */
 import { latest } from '../../facts/history/event-ref.ts';
 import { CLUSTER, type Rule } from '../rule.ts';
 

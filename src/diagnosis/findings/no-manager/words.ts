@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that the workers have no manager left. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { keepRunning, restoreBackup, threeManagers } from '../../words/findings/cluster-words.ts';
 import { outageText } from '../../words/findings/outage-text.ts';

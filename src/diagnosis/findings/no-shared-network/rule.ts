@@ -1,4 +1,4 @@
-/** A service shares no network with one that it depends on in the stack file. */
+/** A service shares no network with one that it depends on in the stack file. This rule reports that as a finding. */
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { deployedRule } from '../deployed-rule.ts';
 import { shareNetwork } from '../failure-causes.ts';

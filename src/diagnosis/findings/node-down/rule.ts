@@ -1,4 +1,4 @@
-/** The leader has marked a node as Down. */
+/** The leader has marked a node as Down. This rule detects that, and words.ts has the text for the user. */
 import type { TaskView } from '../../../protocol/snapshot.ts';
 import { isAfter, latest } from '../../facts/history/event-ref.ts';
 import { REJOINS_WITHIN } from '../../facts/situation/returned-nodes.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a node is marked Down. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
 import { absenceRemedy, mayStillRunText, silenceCause, stillRunningText } from '../../words/findings/node-words.ts';

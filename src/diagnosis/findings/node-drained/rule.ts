@@ -1,4 +1,4 @@
-/** A node's availability is Drain. */
+/** A node's availability is Drain. This rule detects that, and words.ts has the text for the user. */
 import { isAbandoned } from '../../../protocol/task-slot.ts';
 import { latest } from '../../facts/history/event-ref.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
@@ -13,7 +13,8 @@ export const nodeDrained: Rule<'node-drained'> = {
       const { drained, drainAsked, ready } = history.nodes.nodes.get(id) ?? {};
       // A node can also join as drained.
       const since = latest([drained, drainAsked]) ?? ready;
-      // Neither an absent node nor one without a leader can report that its tasks have stopped, and a drain leaves standalone containers and jobs alone.
+      // Neither an absent node nor one without a leader can report that its tasks have stopped, and a drain leaves
+      // standalone containers and jobs alone.
       const left =
         found.absenceOf(id) || !situation.hasLeader
           ? 0

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a node is drained. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import { activate } from '../../words/findings/remedy.ts';
 import type { Words } from '../../words/findings/words.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that an available node runs no task. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { entryOf } from '../../words/findings/node-words.ts';
 import { forceUpdate } from '../../words/findings/remedy.ts';

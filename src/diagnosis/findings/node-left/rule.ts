@@ -1,4 +1,7 @@
-/** A host has left the swarm or lost its identity, and its node is still listed. A manager's node still counts for the quorum. */
+/**
+ * A host has left the swarm or lost its identity, and its node is still listed. This rule detects that, and words.ts
+ * has the text for the user. A manager's node still counts for the quorum.
+ */
 import { hasDeparted, hasNewEntry, wasRefused } from '../../facts/situation/absent-nodes.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a host has left, but is still listed. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { shortId } from '../../words/docker-terms.ts';
 import { removal } from '../../words/findings/node-words.ts';

@@ -1,6 +1,6 @@
 /**
- * A worker still belongs to an earlier swarm. Its managers are gone, and the swarm that was created since does not know
- * it.
+ * A worker still belongs to an earlier swarm. This rule detects that, and words.ts has the text for the user. Its
+ * managers are gone, and the swarm that was created since does not know it.
  */
 import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
 import type { History } from '../../facts/history/history.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a worker's swarm no longer exists. */
 import { t } from '@lingui/core/macro';
 import { leave } from '../../words/findings/remedy.ts';
 import type { Words } from '../../words/findings/words.ts';

@@ -1,4 +1,4 @@
-/** A node's availability is Pause. A global service whose task ends there gets no other. */
+/** A node's availability is Pause. This rule reports it. A global service whose task ends there gets no other. */
 
 import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';

@@ -1,4 +1,4 @@
-/** A repaired node has not rejoined yet. */
+/** A repaired node has not rejoined yet. This rule detects that, and words.ts has the text for the user. */
 
 import { rejoining } from '../absence.ts';
 import { machineSubject, type Rule } from '../rule.ts';

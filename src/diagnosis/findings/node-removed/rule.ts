@@ -1,4 +1,4 @@
-/** A host does not know that its node was removed. */
+/** A host does not know that its node was removed. This rule detects that, and words.ts has the text for the user. */
 import { runningContainers } from '../../../protocol/reachability.ts';
 import { latest } from '../../facts/history/event-ref.ts';
 import { machineSubject, type Rule } from '../rule.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a removed node has not left the swarm. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { stillRunningText } from '../../words/findings/node-words.ts';
 import { leave } from '../../words/findings/remedy.ts';

@@ -1,4 +1,4 @@
-/** A node is not responding, but is not marked Down yet. */
+/** A node is not responding, but is not marked Down yet. This rule reports that as a finding. */
 import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { AbsentNode } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a node does not respond. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { absenceRemedy, silenceCause } from '../../words/findings/node-words.ts';
 import { outageText } from '../../words/findings/outage-text.ts';

@@ -1,4 +1,4 @@
-/** The restart policy forbids replacing a failed or lost task. */
+/** The restart policy forbids replacing a failed or lost task. This rule reports that as a finding. */
 import { isOfSpec } from '../../facts/history/task-record.ts';
 import { exitFigures } from '../../facts/situation/slot-failures.ts';
 import { exitCauses } from '../exit-causes.ts';

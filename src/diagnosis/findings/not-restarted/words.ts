@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a failed task is not restarted. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { forceUpdate } from '../../words/findings/remedy.ts';

@@ -1,4 +1,4 @@
-/** A Docker option was typed after the image, so the container received it. */
+/** A Docker option was typed after the image, so the container received it. This rule reports that as a finding. */
 import { isAmbiguousOption } from '../../../docker/stray-option.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { machineSubject, type Report, type Rule, serviceRule } from '../rule.ts';

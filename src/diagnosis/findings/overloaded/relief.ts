@@ -1,4 +1,7 @@
-/** Finds the smallest change that ends an overload, by placing tasks as the scheduler would. */
+/**
+ * Finds the smallest change (more replicas, a higher CPU limit, more nodes) that ends an overload. It simulates the
+ * scheduler's placement, and the caption offers the result as a button.
+ */
 import type { OverloadFigures, Relief, ServiceRelief } from '../../../protocol/finding.ts';
 import type { NodeView, ResourcesView } from '../../../protocol/snapshot.ts';
 import { coresEach, type Job, type Site, siteOf, sustainedRate, tasksOn } from '../../facts/load/capacity.ts';
@@ -67,7 +70,10 @@ function withNewNodes(sites: readonly Candidate[], count: number, isGlobal: bool
   return [...sites, ...Array.from({ length: count }, () => ({ ...blank }))];
 }
 
-/** The scheduler passes over the nodes once for a batch of tasks, so nodes that lag by several need a batch for each. */
+/**
+ * Returns the intermediate replica counts for scaling in steps. The scheduler passes over the nodes once for a batch of
+ * tasks, so nodes that lag by several tasks need a batch for each.
+ */
 export function stepsTo(relief: Relief | null, strain: Strain, situation: Situation): number[] {
   const [newNodes, change] = relief?.is === 'nodes' ? [relief.count, relief.next] : [0, relief];
   const goal = change?.replicas ?? 0;

@@ -1,4 +1,4 @@
-/** A service gets more work than its tasks can compute, so its queues are long. */
+/** A service gets more work than its tasks can compute, so its queues are long. This rule reports that as a finding. */
 import type { OverloadFigures } from '../../../protocol/finding.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
 import { neighbours } from '../../facts/load/calls.ts';

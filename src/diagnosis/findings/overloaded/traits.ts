@@ -1,3 +1,4 @@
+/** The ranking and display of the finding that a service is overloaded. ../traits.ts explains each field. */
 import type { Finding } from '../../../protocol/finding.ts';
 import { failsRegardlessOfLoad, judgesRecap } from '../relations.ts';
 import type { OwnTraits } from '../traits.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a service is overloaded. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { numberText } from '../../../lib/number-text.ts';

@@ -1,6 +1,6 @@
 /**
- * The network is partitioned. Links between hosts are cut, or the only manager is disconnected from all other nodes and
- * the clients.
+ * The network is partitioned. This rule detects that, and words.ts has the text for the user. Links between hosts are
+ * cut, or the only manager is disconnected from all other nodes and the clients.
  */
 import { earliest } from '../../facts/history/event-ref.ts';
 import { disconnectedManager } from '../../facts/situation/absent-nodes.ts';

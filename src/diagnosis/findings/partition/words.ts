@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that the network is partitioned. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { outageText } from '../../words/findings/outage-text.ts';

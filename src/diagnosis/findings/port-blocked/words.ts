@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a firewall blocks a needed port. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { firewallText, listRules } from '../../words/findings/network-words.ts';
 import type { Words } from '../../words/findings/words.ts';

@@ -1,4 +1,7 @@
-/** Your latest request went to a port that its node does not publish. Programs know this end of a failed request by its own code. */
+/**
+ * Your latest request went to a port that its node does not publish. This rule gives that case of `request-failed` a
+ * code of its own, which scripts rely on.
+ */
 import { lastFailure } from '../last-failure.ts';
 import { endOf } from '../request-end.ts';
 import { machineSubject, type Rule } from '../rule.ts';

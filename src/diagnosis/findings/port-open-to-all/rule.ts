@@ -1,4 +1,4 @@
-/** A port is published on all addresses, although the stack file names one. */
+/** A port is published on all addresses, although the stack file names one. This rule reports that as a finding. */
 import { deployedRule } from '../deployed-rule.ts';
 
 export const portOpenToAll = deployedRule<'port-open-to-all'>(

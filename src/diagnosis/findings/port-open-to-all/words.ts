@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a port is open on all addresses. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { anyAddressCause, anyAddressRemedy } from '../../words/findings/refusal-words.ts';
 import type { Words } from '../../words/findings/words.ts';

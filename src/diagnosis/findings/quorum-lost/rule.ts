@@ -1,6 +1,6 @@
 /**
- * No majority of the managers can reach each other. They may have failed, been cut off or left. If all running managers
- * have missed a promotion or a demotion, the counts are theirs, and there is no story.
+ * No majority of the managers can reach each other. This rule reports it. They may have failed, been cut off or left.
+ * If all running managers have missed a promotion or a demotion, the counts are theirs, and there is no story.
  */
 
 import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
@@ -58,14 +58,14 @@ export const quorumLost: Rule<'quorum-lost'> = {
   },
 };
 
-/** A manager that was off can have missed a change of the setting, so its keys tell only if there has been none. */
+/** Returns true if autolock is on. The managers' keys decide only if the setting was never changed. */
 function areAutolocked(missing: readonly Missing[], { history, machineNamed }: Situation): boolean {
   return (
     history.autoLock ?? missing.some(({ node, outage }) => outage === 'locked' || machineNamed(node)?.hasLockedKeys)
   );
 }
 
-/** A manager stops before it starts the cluster that was forced on it. */
+/** Returns the host on which `--force-new-cluster` is restarting the manager. */
 function forcingHost({ history, machineNamed }: Situation): string | undefined {
   const { forcing } = history.raft;
   const machine = machineNamed(forcing?.machine ?? '');
@@ -86,7 +86,7 @@ function withoutMembers({ snapshot, history, quorum }: Situation): Report<'quoru
 const NEVER: EventRef = { id: 0, at: Number.POSITIVE_INFINITY };
 const UNKNOWN: EventRef = { id: 0, at: -1 };
 
-/** The quorum went when the last manager that reached a majority lost the contact that was one too many. */
+/** Returns when the quorum was lost: when the last manager that reached a majority lost one contact too many. */
 function lostSince(missing: readonly Missing[], { reach, history }: Situation): EventRef | null {
   const lossWith = (members: readonly { node: string; out: EventRef }[]): EventRef | null => {
     const ends = members.map((one) =>
@@ -122,7 +122,7 @@ function lostSince(missing: readonly Missing[], { reach, history }: Situation): 
     : loss;
 }
 
-/** A manager has said so. Which managers are missing was last known before that. */
+/** Reports a real swarm's lost quorum, from a manager's error. The missing managers are the last known ones. */
 function reportedLoss({ snapshot }: Situation, at: number): Report<'quorum-lost'> {
   const unreachable = snapshot.nodes.filter(({ manager }) => manager?.reachability === 'unreachable');
   const missing = unreachable.map(({ machine }) => ({ node: machine, outage: null }));

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that the managers have lost their quorum. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { canReturn, type FindingFigures, isLostForGood, type MissingManager } from '../../../protocol/finding.ts';
 import type { RaftBlock } from '../../../protocol/reachability.ts';

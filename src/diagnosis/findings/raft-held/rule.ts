@@ -1,6 +1,6 @@
 /**
- * You are holding the Raft messages, which suspends other findings and stories. Those expect Raft to move by itself. A
- * problem that began before the release gets its findings afterwards, but no story.
+ * You are holding the Raft messages, which suspends other findings and stories. This rule reports it. Those expect Raft
+ * to move by itself. A problem that began before the release gets its findings afterwards, but no story.
  */
 import { CLUSTER, type Rule } from '../rule.ts';
 

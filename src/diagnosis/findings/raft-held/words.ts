@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that the user holds the Raft messages. */
 import { t } from '@lingui/core/macro';
 import type { Words } from '../../words/findings/words.ts';
 

@@ -1,4 +1,4 @@
-/** Your latest request got no answer, or an HTTP error. */
+/** Your latest request got no answer, or an HTTP error. This rule reports that as a finding. */
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { FailedRequest } from '../../../protocol/network-view.ts';
 import { withoutIds } from '../../../protocol/task-slot.ts';
@@ -41,7 +41,7 @@ export const requestFailed: Rule<'request-failed'> = {
 
 const addressOf = ({ target: { host, port } }: FailedRequest): string => (port > 0 ? `${host}:${port}` : host);
 
-/** A proxy's call has not failed if it brought back the backend's own error. */
+/** Returns the proxies and the backend, if a proxy only passed on the backend's own error. */
 function relayFigures({ relay = [], call }: FailedRequest): Pick<FindingFigures['request-failed'], 'relay'> {
   const containers = relay.map(({ container, machine }) => ({ container, machine }));
   const backend = containers.pop();

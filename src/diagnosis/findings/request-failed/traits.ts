@@ -1,3 +1,4 @@
+/** The ranking and display of the finding that the user's request has failed. ../traits.ts explains each field. */
 import type { Finding, RequestEnd } from '../../../protocol/finding.ts';
 import type { OwnTraits } from '../traits.ts';
 

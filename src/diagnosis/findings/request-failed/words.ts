@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that the user's request has failed. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { FindingFigures, RequestEnd } from '../../../protocol/finding.ts';
@@ -83,7 +84,7 @@ function endText(end: RequestEnd): string {
   }
 }
 
-/** A line of an access log only repeats the request and its status, so it is left to the problem list. */
+/** Returns false for an empty line and for one of an access log, which only repeats the request and its status. */
 const isTelling = (log: string): boolean => log !== '' && !/HTTP\/[\d.]+" \d{3}/.test(log);
 
 function logText(name: string, log: string): string {

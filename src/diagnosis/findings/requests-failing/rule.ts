@@ -94,7 +94,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
     }),
 };
 
-/** The request may have come from a task that an update has yet to replace or has just replaced, and that is on other networks. */
+/** Returns true if the request may have come from an old task of an update, which is on other networks. */
 function mayLackNetwork(caller: ServiceView, run: FailureRun, situation: Situation, found: Found): boolean {
   if (!found.get(caller.id, 'update-running', 'update-paused')) return false;
   const lacksOne = ({ service, interfaces }: EndpointView): boolean =>
@@ -152,7 +152,7 @@ function toReport(current: readonly Failing[]): Failing[] {
   return known.length > 0 ? known : runs.slice(0, 1);
 }
 
-/** It stays the same while a silent node is marked Down. */
+/** Identifies a cause. The key stays the same when a silent node is marked Down. */
 const keyOf = ({ code, subject }: Entry): string => subject.id || code;
 
 interface Restart {
@@ -163,8 +163,8 @@ interface Restart {
 }
 
 /**
- * A caller sends nothing while it is being restarted, so the failures that its last task met still count. Returns undefined unless
- * it is being restarted and has had no answer since that task was created.
+ * A caller sends nothing while it is being restarted, so the failures that its last task met still count. Returns
+ * undefined unless it is being restarted and has had no answer since that task was created.
  */
 function restartAfter(
   { lastSuccessAt }: ConnectionView,
@@ -205,7 +205,7 @@ function isUnexplained(
   return run.at > Math.max((change?.at ?? 0) + GOSSIP, repair ? repair.at + RECENT : 0);
 }
 
-/** Requests that were on their way to a node fail for a while after it has been marked Down, and an idle connection even later. */
+/** Failures from a Down node count as passing for a while: requests in flight and idle connections fail late. */
 function severityOf(cause: Entry | null | undefined, { count }: FailureRun, { now, history }: Situation): Severity {
   const down =
     cause?.traits.harm === 'worked-around' && latest([cause.since, history.nodes.nodes.get(cause.subject.id)?.down]);

@@ -1,3 +1,4 @@
+/** The ranking and display of the finding that requests to a service keep failing. See ../traits.ts. */
 import { causeOf, failsRegardlessOfLoad } from '../relations.ts';
 import type { OwnTraits } from '../traits.ts';
 

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that requests to a service keep failing. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { Finding, FindingFigures } from '../../../protocol/finding.ts';

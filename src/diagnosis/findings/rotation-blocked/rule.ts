@@ -1,6 +1,6 @@
 /**
- * A root certificate rotation waits for a node that is Down. It ends only when every node has renewed its own
- * certificate.
+ * A root certificate rotation waits for a node that is Down. This rule detects that, and words.ts has the text for the
+ * user. It ends only when every node has renewed its own certificate.
  */
 import { latest } from '../../facts/history/event-ref.ts';
 import { nodeSubject, type Rule } from '../rule.ts';

@@ -1,4 +1,4 @@
-/** A service is scaled to zero replicas. */
+/** A service is scaled to zero replicas. This rule detects that, and words.ts has the text for the user. */
 import { serviceRule } from '../rule.ts';
 
 export const scaledToZero = serviceRule<'scaled-to-zero'>('api', (service, situation) => {

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a service has zero replicas. */
 import { t } from '@lingui/core/macro';
 import { run } from '../../words/findings/remedy.ts';
 import type { Words } from '../../words/findings/words.ts';

@@ -1,4 +1,7 @@
-/** A database runs several tasks, which have separate data or write to the same files. Clusters and followers are left out. */
+/**
+ * A database runs several tasks, which have separate data or write to the same files. This rule detects that, and
+ * words.ts has the text for the user. Clusters and followers are left out.
+ */
 import { latest } from '../../facts/history/event-ref.ts';
 import { serviceRule } from '../rule.ts';
 

@@ -1,4 +1,4 @@
-/** Every recent reply of a service is a server error. */
+/** Every recent reply of a service is a server error. This rule reports that as a finding. */
 import { SECOND } from '../../facts/history/event-ref.ts';
 import { loadBehind, targetOf } from '../failure-causes.ts';
 import { type Rule, serviceSubject } from '../rule.ts';

@@ -1,3 +1,4 @@
+/** The ranking and display of the finding that a service answers with HTTP 5xx. ../traits.ts explains each field. */
 import type { OwnTraits } from '../traits.ts';
 
 export const traits: OwnTraits = {

@@ -1,4 +1,7 @@
-/** Tasks have exited with code 0, and the restart policy asks for no more. `docker service ls` shows them as missing for ever. */
+/**
+ * Tasks have exited with code 0, and the restart policy asks for no more. This rule detects that, and words.ts has the
+ * text for the user. `docker service ls` shows them as missing for ever.
+ */
 import { earliest } from '../../facts/history/event-ref.ts';
 import { leftSlots } from '../left-slots.ts';
 import { serviceRule } from '../rule.ts';

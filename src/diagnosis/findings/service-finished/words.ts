@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a service's tasks have finished. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import type { Words } from '../../words/findings/words.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The hosts form separate swarms. This follows `docker swarm init` on two hosts, or a new cluster that was forced
- * beside the old one. A snapshot shows only one of them.
+ * The hosts form separate swarms. This rule detects that, and words.ts has the text for the user. This follows `docker
+ * swarm init` on two hosts, or a new cluster that was forced beside the old one. A snapshot shows only one of them.
  */
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that the hosts form separate swarms. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import type { Words } from '../../words/findings/words.ts';
 import { listOf } from '../../words/wording.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a stack differs from its file. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import type { Words } from '../../words/findings/words.ts';
 import { code, listOf } from '../../words/wording.ts';

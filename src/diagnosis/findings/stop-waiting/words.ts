@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a container is slow to stop. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { shortContainerName } from '../../words/docker-terms.ts';
 import type { Words } from '../../words/findings/words.ts';

@@ -1,4 +1,4 @@
-/** An overlay network's subnet contains the address of a host. */
+/** An overlay network's subnet contains the address of a host. This rule reports that as a finding. */
 import { subnetsOverlap } from '../../../lib/subnets.ts';
 import type { MachineView, SwarmNetworkView } from '../../../protocol/snapshot.ts';
 import type { Rule } from '../rule.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that an overlay overlaps the hosts' network. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { explanationOf, type Words } from '../../words/findings/words.ts';
 import { overlapRemedy } from '../../words/network-remedies.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a real swarm cannot be read. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { lastResort } from '../../words/findings/cluster-words.ts';
 import type { Words } from '../../words/findings/words.ts';

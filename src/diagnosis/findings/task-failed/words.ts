@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a task has exited or was killed. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { exitExplanation, exitText } from '../../words/findings/task-words.ts';
 import { sentences, type Words } from '../../words/findings/words.ts';

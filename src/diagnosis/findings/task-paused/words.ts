@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a task's container is paused. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import { run } from '../../words/findings/remedy.ts';
 import type { Words } from '../../words/findings/words.ts';

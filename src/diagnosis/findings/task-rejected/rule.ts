@@ -1,4 +1,4 @@
-/** A node cannot start a task's container. */
+/** A node cannot start a task's container. This rule detects that, and words.ts has the text for the user. */
 
 import { pullFailureIn } from '../../../docker/pull-failure.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
@@ -66,7 +66,7 @@ function reasonIn(error: string): Reason {
   return reason === 'other' ? null : reason;
 }
 
-/** A full disk explains only the attempts on its node, so one that has failed elsewhere tells more. */
+/** Returns a rejection on a node whose disk was not full, which explains more than the full disk does. */
 function onHealthyDisk(
   rejected: readonly SlotFailure[],
   service: ServiceView,
@@ -90,7 +90,7 @@ function onHealthyDisk(
   return undefined;
 }
 
-/** A job tries its slots in turn, so its trouble is older than that of the slot in front. */
+/** Returns the job's earliest rejection. A job tries its slots in turn, so that can be in any of them. */
 function firstRejection(service: ServiceView, situation: Situation): EventRef | null {
   const { troubled = [], changed } = situation.historyOf(service) ?? {};
   const failures = [...troubled].map((slot) => slot.findLast(({ failure }) => failure)?.failure);

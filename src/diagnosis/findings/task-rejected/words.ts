@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a task's container cannot start. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { bindAdvice, loginAdvice, platformAdvice } from '../../words/container-remedies.ts';

@@ -1,4 +1,4 @@
-/** Swarm cannot allocate an address or a port. It may be for a task, its service or its node. */
+/** Swarm cannot allocate an address or a port. This rule reports it. It may be for a task, its service or its node. */
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, SECOND } from '../../facts/history/event-ref.ts';
@@ -39,7 +39,7 @@ const taskFigures = (task: TaskView): { task: string; taskId: string; node?: str
   ...(task.machine && { node: task.machine }),
 });
 
-/** An agent waits for its node's address, and then rejects the task. From then on, the rejections tell of it. */
+/** Reports tasks that wait for their node's address. Once the agent rejects them, `task-rejected` takes over. */
 function ofNodes(service: ServiceView, situation: Situation): Omit<Report<'unallocated'>, 'subject'> | null {
   const stuck = situation.tasks.waiting(service.id).filter((task) => lackOfNode(task, situation));
   const [task] = stuck;
@@ -53,7 +53,7 @@ function ofNodes(service: ServiceView, situation: Situation): Omit<Report<'unall
   };
 }
 
-/** Returns the allocator's report if the task has been Preparing for seconds on a node without an address on one of its networks. */
+/** Returns the allocator's report if the task is stuck in Preparing, because its node lacks a network address. */
 export function lackOfNode({ state, nodeId, serviceId }: TaskView, situation: Situation): NodeRecord['unallocated'] {
   const { history, snapshot, now } = situation;
   const wait = state === 'preparing' ? history.nodes.nodes.get(nodeId ?? '')?.unallocated : null;

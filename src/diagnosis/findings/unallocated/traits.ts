@@ -1,3 +1,4 @@
+/** The ranking and display of the finding that a task waits for an address or port. See ../traits.ts. */
 import { yieldsWhileWaiting } from '../relations.ts';
 import type { OwnTraits } from '../traits.ts';
 

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a task waits for an address or port. rule.ts supplies `figures`. */
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { taskStateText } from '../../words/docker-terms.ts';

@@ -1,6 +1,6 @@
 /**
- * A task fails its health check. Once Swarm has stopped it for that, the finding lasts until a later one has proved
- * healthy.
+ * A task fails its health check. This rule detects that, and words.ts has the text for the user. Once Swarm has stopped
+ * it for that, the finding lasts until a later one has proved healthy.
  */
 
 import { isBehind } from '../../../protocol/finding.ts';

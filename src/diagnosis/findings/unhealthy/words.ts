@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a task fails its health check. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { Words } from '../../words/findings/words.ts';

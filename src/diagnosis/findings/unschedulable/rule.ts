@@ -1,4 +1,4 @@
-/** The scheduler finds no node for a task. */
+/** The scheduler finds no node for a task. This rule detects that, and words.ts has the text for the user. */
 
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
@@ -18,7 +18,7 @@ const STUCK_BEHIND_ANOTHER_AFTER = 30 * SECOND;
 /** These filters may have refused a node only for a task that has stopped since. */
 const OF_ROOM: readonly SchedulerFilter[] = ['resources', 'host-ports', 'max-replicas'];
 
-/** How SwarmKit's filters explain a refusal. A watched swarm reports nothing else. */
+/** How SwarmKit's filters explain a refusal. A watched (real) swarm reports nothing else. */
 const PHRASES: Record<SchedulerFilter, string> = {
   ready: 'not available for new tasks',
   resources: 'insufficient resources',
@@ -100,7 +100,7 @@ const sharesHostPort = (own: ServiceView, other: ServiceView): boolean =>
       ),
   );
 
-/** A global service gets a node first when it becomes available. */
+/** Returns true if a global service would take the host port first when this node becomes available. */
 function losesPortOn(nodeId: string, service: ServiceView, situation: Situation): boolean {
   const node = situation.nodeWithId(nodeId);
   return situation.snapshot.services.some(

@@ -1,3 +1,4 @@
+/** The ranking and display of the finding that the scheduler finds no node for a task. See ../traits.ts. */
 import { yieldsWhileWaiting } from '../relations.ts';
 import type { OwnTraits } from '../traits.ts';
 

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that the scheduler finds no node for a task. rule.ts supplies `figures`. */
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
@@ -35,7 +36,7 @@ export const words: Words<'unschedulable'> = ({ subject: { name: service }, figu
 const asked = ({ requirements }: Figures, ...codes: string[]): string[] =>
   requirements.filter((one) => codes.includes(one.code)).map(requirementText);
 
-/** Docker's message counts the nodes that each filter refused. These sentences, some empty, add what the task asks for. */
+/** Returns sentences, some empty, on what the task requires. Docker's message only counts the refused nodes. */
 function reasons(figures: Figures, filters: readonly SchedulerFilter[]): string[] {
   const [count, crowded] = [figures.count, listOf(figures.crowded ?? [])];
   if (figures.isOutdated)

@@ -24,7 +24,7 @@ export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulat
           at > update.at &&
           since <= endedAt &&
           !followsRestart(since, situation) &&
-          // A port on which nothing has ever listened is another trouble.
+          // A port on which nothing has ever listened is a different problem.
           (lastSuccessAt ?? 0) > Math.max(since, update.at),
       ),
     );
@@ -33,7 +33,7 @@ export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulat
   return { severity: 'note', since: { id: 0, at: Math.max(run.since, update.at) }, causes: [update], figures: {} };
 });
 
-/** The load balancers go on sending requests to the containers that a restarted node has lost, until it has rejoined. */
+/** Returns true while a restarted node rejoins. The load balancers still send requests to its lost containers. */
 function followsRestart(at: number, { history }: Situation): boolean {
   return [...history.nodes.machines.values()].some(
     ({ halted, repaired, firstSession }) =>
@@ -55,7 +55,7 @@ function newTaskBy(at: number, { slots }: ServiceRecord, update: Update): TaskRe
   return undefined;
 }
 
-/** The container also knows of its image's check. Returns undefined if it is gone. */
+/** Returns true if the task's container has a health check, even one from its image, or undefined if it is gone. */
 function hasCheck({ id, node }: TaskRecord, situation: Situation): boolean | undefined {
   const container = situation.machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
   return container && container.health !== undefined;

@@ -1,4 +1,4 @@
-/** An update or a rollback has paused at a failed task. */
+/** An update or a rollback has paused at a failed task. This rule reports that as a finding. */
 
 import { quietEndIn } from '../../facts/history/service-history.ts';
 import { imageMeantIn } from '../../facts/similar-image.ts';

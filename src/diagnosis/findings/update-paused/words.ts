@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that an update or rollback is paused. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { forceUpdate, type Remedy } from '../../words/findings/remedy.ts';

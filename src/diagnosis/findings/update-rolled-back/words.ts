@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that Swarm has rolled an update back. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { newTaskFailure } from '../../words/findings/service-words.ts';
 import type { Words } from '../../words/findings/words.ts';

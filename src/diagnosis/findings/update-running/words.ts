@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that an update or rollback is under way. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { forceUpdate } from '../../words/findings/remedy.ts';
 import { waitText } from '../../words/findings/service-words.ts';

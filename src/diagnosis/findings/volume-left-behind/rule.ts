@@ -1,6 +1,6 @@
 /**
- * A task has moved to another node without its volume's data. It got a new volume of the same name there. A name that
- * is a template is not covered, nor is a second replica that gets a volume of its own.
+ * A task has moved to another node without its volume's data. This rule reports it. It got a new volume of the same
+ * name there. A name that is a template is not covered, nor is a second replica that gets a volume of its own.
  */
 
 import type { ServiceView, VolumeView } from '../../../protocol/snapshot.ts';
@@ -25,7 +25,8 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('api', (servic
     situation.machineNamed(node ?? '')?.volumes?.find((volume) => volume.name === name);
   const hasData = ({ node }: TaskRecord): boolean => names.some((name) => volumeOn(node, name)?.empty === false);
   const history = situation.historyOf(service);
-  // A task of an earlier spec may not have mounted the volume. It did not if the volume was created after it, or for another container.
+  // A task of an earlier spec may not have mounted the volume. It did not if the volume was created after it, or for
+  // another container.
   const mayHaveMounted = ({ id, node, created, running }: TaskRecord, name: string): boolean => {
     if (!isAfter(history?.specChanged, created)) return true;
     const container = situation.machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);

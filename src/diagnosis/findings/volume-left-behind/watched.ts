@@ -1,4 +1,7 @@
-/** A manager does not show the volumes of other nodes, so on a watched swarm only the spec and the task's move are known. */
+/**
+ * The `volume-left-behind` rule for a watched (real) swarm. A manager does not show the volumes of other nodes, so the
+ * finding is presumed from the service's spec and the task's move.
+ */
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a task moved away from its volume. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { pinRemedy } from '../../words/findings/service-words.ts';
 import type { Words } from '../../words/findings/words.ts';

@@ -1,3 +1,4 @@
+/** The user-facing text for the finding that a task did not get the older volume. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { pinRemedy } from '../../words/findings/service-words.ts';
 import type { Words } from '../../words/findings/words.ts';

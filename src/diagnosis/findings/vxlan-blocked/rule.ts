@@ -1,4 +1,4 @@
-/** A firewall blocks the port that carries overlay traffic. */
+/** A firewall blocks the port that carries overlay traffic. This rule reports that as a finding. */
 
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { droppedPorts } from '../dropped-ports.ts';
