@@ -1,4 +1,7 @@
-/** The part that several stories share: the managers' timers run out, they vote, and a new leader takes over. */
+/**
+ * Builds the election steps that several stories (the caption's step-by-step accounts) share: the managers' timers run
+ * out, they vote, and a new leader takes over.
+ */
 import type { Micros } from '../../protocol/events.ts';
 import { type Reachability, votesInFlight } from '../../protocol/reachability.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
@@ -21,7 +24,7 @@ export function isLatestElection(won: Leadership | undefined, { history }: Situa
   return !won || (won === history.raft.leaderships.at(-1) && !won.ended);
 }
 
-/** Tells the votes of the election that began after `since`. Returns null between its rounds and after it. */
+/** Returns the voting step of the election that began after `since`, or null between its rounds and after it. */
 export function voting(since: EventRef, situation: Situation): Moving | null {
   const { now, reach, snapshot, history } = situation;
   const won = history.raft.leaderships.at(-1);
@@ -34,7 +37,7 @@ export function voting(since: EventRef, situation: Situation): Moving | null {
       phase: { is: 'majority', leader: won.leader, term: won.term, votes: won.votes, total: won.members },
       pacing: { ...timed(`majority ${won.id}`, won.at, won.at + TAKEOVER, 2300), isVote: true },
     };
-  // Once the waits between the rounds are no longer told, the rounds alone would flash up.
+  // After this time the waits between rounds are no longer shown, so the rounds alone would only flash up.
   const round = now - since.at > PATIENCE ? null : roundOf(since, situation);
   if (!round) return null;
   const isMoving = votesInFlight(snapshot, reach).some(({ term }) => term === round.campaign.term);
@@ -56,7 +59,7 @@ export function voting(since: EventRef, situation: Situation): Moving | null {
   };
 }
 
-/** Tells the wait for the next timer. `from` is when the story's previous phase ended. */
+/** Returns the step that waits for the next election timeout. `from` is when the previous phase ended. */
 export function waiting(since: EventRef, from: Micros, situation: Situation): Moving | null {
   const { reach, now } = situation;
   const timeout = nextTimeout(reach);
@@ -89,7 +92,7 @@ export function steppedDown(leader: string, rival: Campaign | undefined, reason?
   return { is: 'stepped-down', leader, by: by ?? null, ...(reason && { reason }) };
 }
 
-/** Tells the first seconds of a new leader. */
+/** Returns the step for a new leader's first seconds, in which the nodes register with it. */
 export function takingOver(won: Leadership | undefined, { now, reach, history, snapshot }: Situation): Moving | null {
   if (!won || won.ended || reach.leader !== won.leader || now >= won.at + REGISTRATION) return null;
   const { markedUnknown } = history.nodes;

@@ -1,4 +1,4 @@
-/** The part that several stories share: new containers run, and their tasks stay Starting until a health check passes. */
+/** Builds the step, shared by several stories, in which new tasks stay Starting until a health check passes. */
 
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
@@ -6,7 +6,7 @@ import type { Situation } from '../facts/situation/situation.ts';
 import { namesOf, reachedAt, sorted } from './slot-progress.ts';
 import { type Moving, scheduling } from './telling.ts';
 
-/** Returns null unless that is all that these tasks wait for. */
+/** Returns null unless the health check is all that these tasks wait for. */
 export function healthWait(starting: TaskView[], step: StoryStep, key: number, situation: Situation): Moving | null {
   const [first] = starting;
   if (!first || !starting.every((task) => situation.awaitsCheck(task) || situation.hasPassedCheck(task))) return null;

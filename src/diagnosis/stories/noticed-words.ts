@@ -1,4 +1,7 @@
-/** The visitors' verdict on a story that has ended. Running totals belong to Clients, and present failures to the surprises. */
+/**
+ * Builds the sentence on what the simulated visitors noticed of a change that has ended. The Clients panel has the
+ * running totals, and `surprises/` reports current failures.
+ */
 import { t } from '@lingui/core/macro';
 import type { Noticed } from '../../protocol/story.ts';
 import { itemNoun, visitSubject } from '../words/visits.ts';

@@ -1,12 +1,12 @@
 /**
- * Picks the one thing that a caption says of the visitors. What is wrong now comes before what is over. The rule knows
- * only when a story began and ended, so it is the same for all stories, and it follows what the visitors learn afterwards.
+ * Picks the most important thing that the simulated visitors noticed of a story (a change of the cluster). Current
+ * problems come before past ones. It uses only the story's start and end, so it works for every kind of story.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { Noticed } from '../../protocol/story.ts';
 import type { VisitedApplication, VisitorsView, VisitorTrouble, VisitState } from '../../protocol/visitors.ts';
+import { SECOND } from '../facts/history/event-ref.ts';
 
-const SECOND: Micros = 1_000_000;
 /** The visitors need this long after the tasks run to see what has become of their data. */
 const LEARNING = 15 * SECOND;
 /** A fault also hits the requests that were sent just before it. */

@@ -1,4 +1,4 @@
-/** Says which tasks the scheduler has placed, and where. The headline has at most nine words, because its phase is short. */
+/** Builds the caption that says where the scheduler has placed tasks. Its headline has at most nine words. */
 import { plural, t } from '@lingui/core/macro';
 import type { Placement } from '../../protocol/story.ts';
 import { isNumbered } from '../../protocol/task-slot.ts';

@@ -1,4 +1,4 @@
-/** Picks the services whose last change may still be told. */
+/** Selects the services whose last change is recent enough for a story (the caption's step-by-step account). */
 
 import { isAfter, SECOND } from '../facts/history/event-ref.ts';
 import type { ServiceRecord } from '../facts/history/service-history.ts';
@@ -6,11 +6,11 @@ import type { Situation } from '../facts/situation/situation.ts';
 import type { Found } from '../findings/rule.ts';
 import { PATIENCE } from './telling.ts';
 
-/** The updater reacts within this time, if there is a task to replace. A watched swarm is read less often. */
+/** The updater reacts within this time, if there is a task to replace. A watched (real) swarm is read less often. */
 export const UPDATES_WITHIN = SECOND;
 export const SEEN_WITHIN = 4 * SECOND;
 
-/** A story about any other service has stopped moving, and its recap has been overtaken. */
+/** Returns the services with a recent event, or with no command or fault since their last one. */
 export function recentServices({ history, now }: Situation): ServiceRecord[] {
   return [...history.services.services.values()].filter(
     ({ lastEvent, changed, removed }) =>
@@ -20,7 +20,7 @@ export function recentServices({ history, now }: Situation): ServiceRecord[] {
 
 export const isStalled = ({ lastEvent }: ServiceRecord, { now }: Situation): boolean => now - lastEvent.at >= PATIENCE;
 
-/** A service that lacks tasks or loses them is not called deployed, scaled or updated. */
+/** Returns true if the service lacks tasks or keeps losing them. It is then not called deployed, scaled or updated. */
 export function hasTrouble(serviceId: string, found: Found): boolean {
   return found
     .about(serviceId)

@@ -1,4 +1,4 @@
-/** The part that three stories share: the tasks of a lost, drained or restarted node are replaced. */
+/** Tracks how the tasks of a lost, drained or restarted node are replaced, for the stories of those three changes. */
 import type { Micros } from '../../protocol/events.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
@@ -22,7 +22,7 @@ export interface Replacement extends SlotProgress {
   isIncomplete: boolean;
 }
 
-/** A watched swarm may report the end of a task before the change of its node. */
+/** A watched (real) swarm may report the end of a task before the change of its node. */
 const REPORTED_WITHIN: Micros = 5 * SECOND;
 
 /** Looks at the tasks that the nodes had at `since`, or were given before `until`. */
@@ -38,7 +38,7 @@ export function replacementOf(
     .flatMap((id) => situation.history.services.on(id))
     .filter(({ serviceId, created, stopped, ended, failure }) => {
       const service = situation.serviceWithId(serviceId);
-      // The leader replaces a task whose failure it has not heard of for the sake of its node.
+      // A task whose failure the leader never heard of is replaced because of its node.
       const isReported = failure && ended && ended.at <= (stopped ?? ended).at;
       if (!service || isReported || stopped?.isRemoved || (stopped ?? ended ?? since).at < from) return false;
       return !(until && created && created.id > until.id) && !(isJob(service) && ended);
@@ -72,7 +72,7 @@ function isBeingUpdated(record: TaskRecord, since: EventRef): boolean {
   return Boolean(next?.isOfUpdate && next.nodeId && !next.failure && !next.unfit && isAfter(since, next.created));
 }
 
-/** Tasks that have had to wait for a node do not set a story moving again while another of its slots is blocked. */
+/** Returns true if these tasks all had to wait for a node and another slot is blocked, so the story stays stuck. */
 export const staysStuck = (moving: readonly TaskView[], { obstacle }: Replacement, situation: Situation): boolean =>
   obstacle !== undefined && moving.every((task) => situation.recordOf(task)?.unfit);
 
@@ -80,7 +80,7 @@ export const staysStuck = (moving: readonly TaskView[], { obstacle }: Replacemen
 export const replacedAt = ({ replaced }: Replacement, since: EventRef): Micros =>
   filledAt(replaced, new Set(replaced), since);
 
-/** Returns null unless new tasks are starting. */
+/** Returns the step in which the replacement tasks start, or null if none is starting. */
 export function rescheduling(tasks: Replacement, step: StoryStep, key: number, situation: Situation): Moving | null {
   const { starting, obstacle } = tasks;
   const [first] = sorted(starting);

@@ -1,4 +1,4 @@
-/** The types of a story's words, and the phrases that several stories share. */
+/** Types and phrases shared by the captions of all stories. A phase is the data for the text of one step. */
 
 import { t } from '@lingui/core/macro';
 import { groupBy } from '../../lib/group-by.ts';
@@ -15,8 +15,8 @@ export type PhaseWords = { [Name in StoryPhase['is']]: (phase: Phase<Name>) => C
 const MOST_NAMED = 3;
 
 /**
- * The tasks of a global service have no numbers, so they are named by their `hosts`, or else counted. `isFirst`: the list begins its
- * sentence.
+ * Lists tasks in a sentence. Those of a global service have no slot numbers, so they are named by their `hosts`, or
+ * else counted. `isFirst` is true if the list begins the sentence.
  */
 export function taskList(
   { tasks, hosts = [] }: { tasks: readonly string[]; hosts?: TaskHosts },

@@ -1,4 +1,8 @@
-/** Follows slots from an empty state to a running task. The history gives the milestones, and the snapshot the present state. */
+/**
+ * Reports how far a set of slots (replicas) has come from empty to running. The detectors of stories (the caption's
+ * step-by-step accounts) use it to pick their step. The history gives the milestones, and the snapshot the present
+ * state.
+ */
 import type { Micros } from '../../protocol/events.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { Placement, TaskHosts, TaskProblem } from '../../protocol/story.ts';
@@ -13,11 +17,11 @@ import { lackOfNode } from '../findings/unallocated/rule.ts';
 import { PATIENCE } from './telling.ts';
 
 export interface SlotProgress {
-  /** The orchestrator has yet to create their tasks. */
+  /** The number of slots whose task the orchestrator has yet to create. */
   unfilled: number;
-  /** Without a node. */
+  /** The tasks without a node. */
   pending: TaskView[];
-  /** On a node, and not running yet. */
+  /** The tasks that have a node, and do not run yet. */
   starting: TaskView[];
   started: TaskView[];
   /** When the last of them began to run. */
@@ -26,11 +30,11 @@ export interface SlotProgress {
   obstacle: Entry | undefined;
   /** Another story has taken over a slot: its new task has ended, or is on a node that has failed. */
   isInterrupted: boolean;
-  /** A task had to wait for a node, or for its node to rejoin. Its story has given up the caption once, and does not take it back from another. */
+  /** A task had to wait for a node, or for its node to rejoin. Its story then ranks below others in progress. */
   wasStuck: boolean;
 }
 
-/** Each slot is given by the first of its tasks that the story is about. `replaced` are those that have to go. */
+/** Sorts slots by state. `records` has the story's first task in each slot, and `replaced` the tasks that must go. */
 export function slotProgress(
   records: readonly TaskRecord[],
   replaced: ReadonlySet<TaskRecord>,
@@ -84,7 +88,7 @@ function isSpare({ serviceId, running }: TaskRecord, situation: Situation): bool
   return !running && service !== undefined && (service.live ?? service.running) >= service.desired;
 }
 
-/** A node that is only unheard may be heard again at any moment, and its story would come and go. */
+/** Returns true for a node with a known outage. One that is merely silent may be heard again at any time. */
 export const hasFailed = (absence: Entry | undefined): boolean => absence !== undefined && !isUnheard(absence);
 
 /** Returns true if the task's node rejoined the swarm while the task was waiting to start there. */
@@ -94,21 +98,21 @@ export function hasAwaitedItsNode({ created, running, stopped, nodeId }: TaskRec
   return created !== null && isAfter(rejoined, created) && (!until || isAfter(until, rejoined));
 }
 
-/** The slot was filled for a while, so whatever keeps it empty now is not this story's problem. */
+/** Returns true if the slot was filled for a while, so that its present problem belongs to another story. */
 function isOvertaken(tasks: readonly TaskRecord[]): boolean {
   return tasks.some(
     ({ running, failure, stopped }) => running && (failure ? failure.lifetime >= SETTLES_WITHIN : stopped),
   );
 }
 
-/** The slot got its task only from a later update or rollback. */
+/** Returns true if the slot got its task only from a later update or rollback. */
 function hasNewSpec(tasks: readonly TaskRecord[], { history }: Situation): boolean {
   const [first, last] = [tasks[0], tasks.at(-1)];
   const change = history.services.services.get(first?.serviceId ?? '')?.specChanged;
   return isAfter(change, first?.created ?? change) && isAfter(last?.created, change);
 }
 
-/** Another story tells how a failed task is replaced. Only if it failed at once does the slot count again when a later task runs. */
+/** Returns true if another story covers the slot's failed task, unless it failed at once and a later one runs. */
 function isHandedOver(tasks: readonly TaskRecord[], current: TaskView | undefined): boolean {
   const last = tasks.at(-1);
   if (last?.failure || isOvertaken(tasks)) return true;
@@ -140,8 +144,8 @@ function obstacleTo(
 }
 
 /**
- * Returns when the last of these slots first ran a task again, or was given up. Each slot is given as for `slotProgress`. A slot that is
- * still empty counts until the story's patience ends.
+ * Returns when the last of these slots first ran a task again, or was given up. The parameters are those of
+ * `slotProgress`. A slot that is still empty counts until `STALLED_AFTER`.
  */
 export function filledAt(records: readonly TaskRecord[], replaced: ReadonlySet<TaskRecord>, since: EventRef): Micros {
   const filled = records.map((first) => {
@@ -185,7 +189,7 @@ export function nameOfRecord({ serviceId, slotNumber }: TaskRecord, situation: S
 
 export const placementsOf = (tasks: TaskView[]): Placement[] => sorted(tasks).map(placementOf);
 
-/** States a finding in the shape that a story's outcome has for it. */
+/** Converts a finding to the `problem` of a story's outcome. */
 export function problemOf(entry: Entry | undefined): TaskProblem | null {
   switch (entry?.code) {
     case 'unschedulable':

@@ -1,4 +1,7 @@
-/** Finds the two events between which a story's step took place. A step that only explains a state has none. */
+/**
+ * Finds the two events between which a step of a story (such as an election) took place, to measure its duration. A
+ * step that only explains a state has none.
+ */
 import { isKind, type TraceEvent } from '../../protocol/events.ts';
 import type { StoryStep, StoryView } from '../../protocol/story.ts';
 
@@ -25,7 +28,7 @@ function lastDown({ nodes }: StoryView, events: readonly TraceEvent[]): TraceEve
   return nodes.every((node) => downs.some(({ data }) => data.hostname === node)) ? downs.at(-1) : undefined;
 }
 
-/** From the creation of the task whose start has completed the story. */
+/** Spans from the creation to the start of the task that completed the story. */
 const lastStart: Rule = ({ phase, step, steps }, events) => {
   if (phase.is !== 'recap' || step < steps.length) return false;
   const running = events

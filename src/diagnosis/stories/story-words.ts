@@ -1,4 +1,7 @@
-/** The caption of a story is a headline and at most one more sentence. The picture shows placements, votes, timers and requests. */
+/**
+ * Builds the caption for a story (a change of the cluster, shown step by step): a headline and at most one more
+ * sentence. Placements, votes, timers and requests are left to the views.
+ */
 
 import { currentOf, type StoryPhase, type StoryRecap, type StoryView } from '../../protocol/story.ts';
 import { type CaptionText, duration, say } from '../words/wording.ts';
@@ -30,7 +33,7 @@ const PHASES: PhaseWords = {
   ...updatePhases,
 };
 
-/** The headline of a joint story names all its actions, and its second sentence tells the current step or the result. */
+/** For overlapping stories, the headline names all actions, and the second sentence has the step or the result. */
 export function describeStory(story: StoryView): CaptionText & { isJoint: boolean } {
   const { phase, parts } = currentOf(story);
   const own = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase);
@@ -46,7 +49,7 @@ export function describePhase<Name extends StoryPhase['is']>(phase: Phase<Name>)
   return PHASES[name](phase);
 }
 
-/** Says the outcome first. A story that is stuck has the words of its finding instead. */
+/** Builds the closing summary, with the outcome first. A stuck story shows its finding's text instead. */
 export function describeRecap({ outcome, seconds }: StoryRecap): CaptionText {
   switch (outcome.is) {
     case 'nodes':

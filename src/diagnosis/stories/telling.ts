@@ -1,4 +1,8 @@
-/** Where one story stands at a moment. Stories keep no state: each is read anew from the situation and its findings. */
+/**
+ * The types and helpers that all story detectors share. A story is one change of the cluster, such as a rolling update
+ * or the loss of a node, which the caption shows step by step and then sums up in a recap. Detectors keep no state:
+ * each derives its stories anew from the situation (a snapshot with its history) and the current findings.
+ */
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { StoryAction, StoryOutcome, StoryPhase, StoryStep } from '../../protocol/story.ts';
 import type { PaceChange } from '../../protocol/worker-messages.ts';
@@ -6,18 +10,19 @@ import { type EventRef, SECOND } from '../facts/history/event-ref.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import type { Entry, Found } from '../findings/rule.ts';
 
-/** Returns the stories of one kind. */
+/** Detects the current stories of one kind. */
 export type Teller = (situation: Situation, found: Found) => Telling[];
 
 export type Telling = Outline & (Moving | Ended | Silent);
 
 export interface Outline {
+  /** The event that began the story. */
   trigger: EventRef;
   /** The latest command or fault in it. Null if it began by itself. */
   action: EventRef | null;
   /** Each command or fault, with the object that it affected. A story without any is never part of a joint story. */
   actions: StoryAction[];
-  /** It was held up, and moves again by itself. Other stories that move come first. */
+  /** It was blocked, and has resumed by itself. Other stories in progress come first. */
   isResumed?: boolean;
   steps: StoryStep[];
   nodes?: string[];
@@ -25,6 +30,7 @@ export interface Outline {
   findings: readonly (Entry | undefined)[];
 }
 
+/** A story's current step. `phase` has the data for its text, and `cause` is the event that "Why?" opens. */
 export interface Moving {
   step: StoryStep;
   phase: StoryPhase;
@@ -40,15 +46,15 @@ export interface Ended {
   ended: EventRef;
   /** Set if the story cannot go on: the step that it has reached, and the problem that holds it there. */
   stuck?: { at: StoryStep; finding: Entry } | undefined;
-  /** When its last phase had been shown, if that is after its end. */
+  /** When its last phase stopped being shown, if that is after `ended`. */
   toldAt?: Micros;
-  /** Its duration, if a watched swarm reports that better than the events do. */
+  /** Its duration, if a watched (real) swarm reports that better than the events do. */
   took?: Micros | undefined;
 }
 
-/** The story waits for a leader or a node, or another one has taken over its tasks. It is told only as a part of a joint story. */
+/** A story that waits for a leader or a node, or whose tasks another has taken over. It has no caption of its own. */
 export interface Silent {
-  /** When it was last under way. While it still is, this is the time at which it would be given up. */
+  /** When it was last under way. While it still is, this is the time at which it would be abandoned. */
   lastsUntil: Micros;
   /** It has done all its steps, although its recap would not hold. */
   isDone?: boolean;
@@ -71,7 +77,7 @@ export const NODES_UNCHANGED: Extract<StoryOutcome, { is: 'nodes' }> = {
   returned: [],
 };
 
-/** How fast time should pass during a phase, so that its caption can be read and its wait is not sat through. */
+/** How fast simulated time passes during a phase, so that the caption can be read and long waits are skipped. */
 export interface Pacing {
   /** Changes when there is a new caption to read. */
   key: string;
@@ -89,10 +95,10 @@ export interface Pacing {
   change: Extract<PaceChange, 'elections' | 'scheduling'>;
 }
 
-/** A phase that has no end of its own is shown for this long, in virtual time and on the wall. */
+/** How long a phase without a natural end is shown, in simulated and in real time. */
 export const INTRO = 3 * SECOND;
 export const EXPLANATION = 4 * SECOND;
-/** A story in which nothing has happened for this long stops moving. Its findings remain. */
+/** A story in which nothing has happened for this long is no longer in progress. Its findings remain. */
 export const PATIENCE = 120 * SECOND;
 
 /** Pacing for a phase about nodes whose start and end are known. */
@@ -105,7 +111,7 @@ export function scheduling(key: string, readMs: number, seconds: number, isWait 
   return { key, readMs, span: seconds * SECOND, isWait, change: 'scheduling' };
 }
 
-/** Returns true for an event that may begin a story. */
+/** Returns true for an event that may begin a story, unlike those that set up the scenario. */
 export const isTold = (ref: EventRef | null | undefined, { history }: Situation): ref is EventRef =>
   Boolean(ref && ref.id > history.quietUpTo);
 

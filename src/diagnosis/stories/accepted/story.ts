@@ -1,4 +1,7 @@
-/** The general rule for a command that has changed the store. It has only a recap, so a story that follows from the change comes first. */
+/**
+ * Detects the fallback story for any command that has changed the managers' store, such as creating a secret. It has no
+ * steps, only a recap (a closing summary in the caption), and yields to any story that follows from the change.
+ */
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { StoryOutcome } from '../../../protocol/story.ts';
@@ -29,7 +32,7 @@ export const acceptedStories: Teller = (situation, found) => {
   return [{ ...telling, outcome: { is: 'accepted', changes: effective.map(({ change }) => change) } }];
 };
 
-/** A deployment also updates the services that its file leaves as they are. */
+/** Returns false for an empty update, as `docker stack deploy` makes for an unchanged service. */
 const hasEffect = ({ change }: Accepted): boolean => change.is !== 'updated' || Object.keys(change.changes).length > 0;
 
 function mayReplaceTasks({ change }: Accepted): boolean {

@@ -1,3 +1,4 @@
+/** Builds the caption after a command that only changed the store, such as "The leader has created the secret db." */
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { numberText } from '../../../lib/number-text.ts';

@@ -1,4 +1,4 @@
-/** A node is drained: the leader stops its tasks, and replaces those of replicated services elsewhere. */
+/** Detects the story (the caption's steps) of a drain: the leader stops a node's tasks, and replaces them elsewhere. */
 
 import type { StoryStep } from '../../../protocol/story.ts';
 import { isAbandoned, nameOf } from '../../../protocol/task-slot.ts';

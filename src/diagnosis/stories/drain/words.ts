@@ -1,3 +1,4 @@
+/** Builds the captions for a node's drain: one for each phase, and the closing summary (recap). */
 import { t } from '@lingui/core/macro';
 import { type CaptionText, say } from '../../words/wording.ts';
 import { type Outcome, type PhaseWords, taskList } from '../shared-words.ts';

@@ -1,4 +1,7 @@
-/** A task's container exits: the task fails, the restart delay passes, and a new task runs, or exits in its turn. */
+/**
+ * Detects the story (the caption's steps) of a container's exit: the task fails, the restart delay passes, and a new
+ * task runs, or exits in its turn.
+ */
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import type { StoryStep } from '../../../protocol/story.ts';
 import { isAfter, latest } from '../../facts/history/event-ref.ts';
@@ -43,7 +46,7 @@ export const exitStories: Teller = (situation, found) =>
 
 function exitStory(exit: Exit, service: ServiceView, situation: Situation, found: Found): Telling | null {
   const { failure, record } = exit;
-  // An update tells the failures of its own tasks.
+  // The story of an update covers the failures of its own tasks.
   if (!isTold(failure, situation) || (failure.kind !== 'killed' && found.get(service.id, 'update-running')))
     return null;
   const reading = situation.hasLeader ? read(exit, service, situation, found) : null;
@@ -76,7 +79,7 @@ function silentStory(exit: Exit, situation: Situation): Telling {
   return { ...outlineOf(exit, situation), lastsUntil: filledAt([record], new Set([record]), failure) };
 }
 
-/** A kill stays a part of its joint story after its slot has moved on. */
+/** Returns all recent kills, because a kill stays part of a joint story after its slot has a new task. */
 function killsOf(service: ServiceView, situation: Situation): Exit[] {
   if (isJob(service)) return [];
   return [...(situation.historyOf(service)?.troubled ?? [])].flat().flatMap((record) => {
@@ -102,7 +105,7 @@ function loopStory(loop: Entry<'crash-loop'>): Telling {
   };
 }
 
-/** Each kill is told. While none is open, so is the oldest exit that is not over, or else the latest that is. */
+/** Returns every kill. Unless one is unresolved, adds the oldest unresolved exit, or else the latest resolved one. */
 function exitsToTell(service: ServiceView, situation: Situation): Exit[] {
   const record = situation.historyOf(service);
   if (!record || record.troubled.size === 0 || isJob(service)) return [];

@@ -1,3 +1,4 @@
+/** Builds the captions for a task that exits and is replaced: one for each phase, and the closing summary (recap). */
 import { t } from '@lingui/core/macro';
 import { isNumbered } from '../../../protocol/task-slot.ts';
 import { exitText } from '../../words/findings/task-words.ts';

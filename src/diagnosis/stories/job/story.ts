@@ -1,4 +1,4 @@
-/** A job runs its tasks to completion, a few at a time. */
+/** Detects the story (the caption's steps) of a job, which runs its tasks to completion, a few at a time. */
 import type { StoryAction, StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
 import type { ServiceRecord } from '../../facts/history/service-history.ts';
@@ -54,7 +54,7 @@ export const jobStories: Teller = (situation, found) =>
     };
   });
 
-/** A node that returns reports on its old task long after the job has finished. */
+/** Returns when the job's last task completed. Later reports from a returning node do not count. */
 function lastCompletion({ slots, changed }: ServiceRecord, { tasks }: Situation): EventRef | null {
   const done = [...slots.values()]
     .flat()
@@ -62,7 +62,7 @@ function lastCompletion({ slots, changed }: ServiceRecord, { tasks }: Situation)
   return latest(done.map(({ ended }) => ended));
 }
 
-/** Docker's total for a global job leaves out the tasks that were lost with their node. */
+/** Returns the nodes on which a global job has not completed. Docker's total omits tasks lost with their node. */
 function unfinishedNodes({ slots, changed }: ServiceRecord, { tasks }: Situation): string[] {
   return [...slots.values()].flatMap((slot) => {
     const own = slot.filter(({ created }) => isAfter(created, changed)).flatMap(({ id }) => tasks.get(id) ?? []);

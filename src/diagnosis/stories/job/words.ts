@@ -1,3 +1,4 @@
+/** Builds the captions for a job: its progress, and the closing summary (recap). */
 import { plural, t } from '@lingui/core/macro';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
 import type { Outcome, PhaseWords } from '../shared-words.ts';

@@ -1,10 +1,10 @@
-/** One clause for each kind of action. A clause is a main clause without a full stop, so that several can be listed in a sentence. */
+/** Builds one clause, such as "node2 is drained", for each action in a caption about several overlapping changes. */
 import { plural, t } from '@lingui/core/macro';
 import type { ActionKind } from '../../../protocol/story.ts';
 import { listOf } from '../../words/wording.ts';
 import { taskList } from '../shared-words.ts';
 
-/** An action's own kind says that it is under way, or what it has done for good. The others say what has become of it. */
+/** An `ActionKind` describes the action itself. The other values describe its result. */
 export type ClauseKind =
   | ActionKind
   | 'out-of-contact'

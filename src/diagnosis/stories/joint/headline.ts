@@ -1,4 +1,7 @@
-/** The headline of a joint story names or counts everything that it concerns. It changes only when an action begins, has to wait or ends. */
+/**
+ * Builds the headline of a joint story, which is the caption for several overlapping changes. It names or counts
+ * everything affected, and changes only when an action begins, has to wait or ends.
+ */
 import { plural, t } from '@lingui/core/macro';
 import { groupBy } from '../../../lib/group-by.ts';
 import { type ActionKind, type StoryAction, type StoryPart, subjectsOf } from '../../../protocol/story.ts';
@@ -25,7 +28,7 @@ export const isLoss = ({ steps }: StoryPart): boolean => steps.includes('down');
 
 const OUTAGES: readonly ClauseKind[] = ['power', 'daemon', 'paused', 'cable', 'partition', 'down'];
 
-/** If a clause for each kind of action is too long, the outages share one. If that is too long as well, only the names are left. */
+/** Returns the first form that fits: a clause per kind of action, one clause for all outages, or only the names. */
 export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): string {
   const afterLoss = isRecap ? lossResult(parts) : null;
   const actions = parts.flatMap((part) => part.actions);
@@ -58,7 +61,7 @@ function clauseOf(kind: ActionKind, { state, progress }: StoryPart, isRecap: boo
   return (state === 'done' && (OF_MEMBERS[kind] ?? (isRecap && IN_RECAP[kind]))) || kind;
 }
 
-/** Returns true for a lost node that the swarm has dealt with. A node that has left is not called lost, and its host may be back. */
+/** Returns true for a lost node that the swarm has dealt with, but not for one that has left or rejoined. */
 function isMissed(part: StoryPart, name: string): boolean {
   const { outcome } = part;
   return outcome?.is === 'nodes' && isLoss(part) && !outcome.down?.left && !outcome.rejoined?.includes(name);

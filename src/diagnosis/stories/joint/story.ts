@@ -1,4 +1,4 @@
-/** Stories whose spans overlap are told as one joint story. A span ends when its story ends or gets stuck. */
+/** Merges stories (changes that the caption shows step by step) that overlap in time into one joint story. */
 import type { Micros } from '../../../protocol/events.ts';
 import { type StoryPart, subjectsOf } from '../../../protocol/story.ts';
 import { hasEnded, isMoving, type Moving, type Outline, type Telling } from '../telling.ts';
@@ -11,8 +11,8 @@ function endOf(story: Telling): Micros {
 }
 
 /**
- * Returns the stories that overlap the told one, directly or through others, oldest first and including it. Returns none unless they
- * concern several nodes, services or tasks.
+ * Returns `selected` and the stories that overlap it, directly or through others, oldest first. Returns none unless
+ * they concern several nodes, services or tasks.
  */
 export function groupOf(told: Telling, stories: readonly Telling[]): Telling[] {
   const candidates = stories.filter(({ actions }) => actions.length > 0).sort((a, b) => a.trigger.id - b.trigger.id);
@@ -29,13 +29,13 @@ export function groupOf(told: Telling, stories: readonly Telling[]): Telling[] {
   return group.includes(told) && subjectsOf(group.flatMap(({ actions }) => actions)).length > 1 ? group : [];
 }
 
-/** A phase whose end is known has begun one span before that. A wait may be told before it begins, and then counts from its action. */
+/** Returns when the current step began. A wait that is shown before it begins counts from the story's action. */
 function stepBeganAt({ since, pacing, action, trigger }: Outline & Moving, now: Micros): Micros {
   const began = since ?? (pacing?.until === undefined ? NEVER : pacing.until - pacing.span);
   return began <= now ? began : (action ?? trigger).at;
 }
 
-/** Returns the story whose step began last, so that each step has its turn. A vote comes before all, and a resumed story after all. */
+/** Returns the story whose step began last, so each gets its turn. A vote ranks first, and a resumed story last. */
 export function currentIn(group: readonly Telling[], now: Micros): (Outline & Moving) | undefined {
   // A vote is worth nothing once the quorum is lost.
   const hasQuorum = !group.some(({ steps }) => steps.includes('quorum-lost'));

@@ -1,4 +1,7 @@
-/** The second sentence of a joint story. It follows a headline with several subjects, so it must not refer to one of them as "it". */
+/**
+ * Builds the second sentence of a joint story, which is the caption for several overlapping changes. The headline has
+ * several subjects, so this sentence must not call one of them "it".
+ */
 import { plural, t } from '@lingui/core/macro';
 import { type StoryOutcome, type StoryPart, type StoryPhase, subjectsOf } from '../../../protocol/story.ts';
 import { type CaptionText, listOf } from '../../words/wording.ts';
@@ -43,7 +46,7 @@ export function stepText(phase: StoryPhase, text: CaptionText): string {
   }
 }
 
-/** The managers may know of an earlier failure already, so this names the new one. Returns an empty string if the quorum is the news. */
+/** Says that the managers have yet to notice the newest failure. Returns '' if the lost quorum matters more. */
 function unnoticedText({ role, quorum, leader, ...phase }: Phase<'failed'>): string {
   const nodes = listOf(phase.nodes);
   if (quorum.reachable < quorum.needed) return '';
@@ -53,7 +56,7 @@ function unnoticedText({ role, quorum, leader, ...phase }: Phase<'failed'>): str
     : '';
 }
 
-/** Returns true if the recap of the told part alone names or counts everything that the story concerns. */
+/** Returns true if the selected story's recap already names or counts everything that the joint story concerns. */
 export function coversAll(outcome: StoryOutcome, parts: readonly StoryPart[]): boolean {
   if (outcome.is !== 'quorum') return parts.length === 1;
   const actions = parts.flatMap((part) => part.actions);

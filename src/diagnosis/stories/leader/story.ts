@@ -1,6 +1,6 @@
 /**
- * The leader changes although no node has failed or returned: it steps down or hands over, its manager stops on a full disk, or a
- * new cluster is forced.
+ * Detects the story (the caption's steps) of a change of leader without a failed or returned node: the leader steps
+ * down or hands over, its manager stops on a full disk, or a new cluster is forced.
  */
 import type { StoryStep } from '../../../protocol/story.ts';
 import { isAfter } from '../../facts/history/event-ref.ts';
@@ -15,7 +15,7 @@ export const leaderStories: Teller = (situation, found) => {
   if (!isTold(trigger, situation) || !reach.hasQuorum || (won && !isAfter(won, trigger))) return [];
   // A new swarm does not continue the old one.
   if (isAfter(history.raft.founded, trigger)) return [];
-  // The stories of failures and returns tell their own elections.
+  // The stories of node failures and returns include their own elections.
   const isToldElsewhere =
     (old?.steppedDownTo === null && !old.hasFailed) ||
     absent.some(({ name, outage }) => name === old?.leader && outage) ||

@@ -1,4 +1,4 @@
-/** The stories of a loss and of a return tell their elections in these words too. */
+/** Builds the captions for Raft elections and a change of leader. The stories of node loss and return use them too. */
 
 import { t } from '@lingui/core/macro';
 import type { Hindrance, StepDown } from '../../../protocol/story.ts';

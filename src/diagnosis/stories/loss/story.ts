@@ -1,6 +1,7 @@
 /**
- * Nodes fail, are cut off or leave. If one was the leader, the others elect a new one. The leader waits for the nodes, marks them
- * Down and replaces their tasks. Nodes that go within a second of each other share a story.
+ * Detects the story (the caption's steps) of nodes that fail, are cut off or leave. If one was the leader, the others
+ * elect a new one. The leader waits for the nodes, marks them Down and replaces their tasks. Nodes that go within a
+ * second of each other share a story.
  */
 
 import type { Micros } from '../../../protocol/events.ts';
@@ -136,7 +137,7 @@ function tell(loss: Loss, awaited: readonly LostNode[], situation: Situation, fo
   };
 }
 
-/** The only manager keeps its quorum without its cable, and so marks the others Down although nothing has happened to them. */
+/** Returns the actions. If the only manager is disconnected, that is the reason why it marks the others Down. */
 function actionsOf({ nodes }: Loss, { reach }: Situation): StoryAction[] {
   const manager = nodes[0].outage === null && disconnectedManager(reach);
   const own = nodes.map(({ name, outage }): StoryAction => ({ kind: outage ?? 'down', name }));
@@ -157,7 +158,7 @@ function firstStep({ nodes, leaderLost }: Loss): StoryStep {
   return leaderLost ? 'leader-fails' : 'node-fails';
 }
 
-/** The introduction leaves most of a short election timeout to the phase that explains it. */
+/** Returns when the first phase ends. It leaves most of a short election timeout to the phase that explains it. */
 function introEnd(action: EventRef, { reach }: Situation): Micros {
   const timeout = reach.leader === null && reach.hasQuorum ? nextTimeout(reach) : undefined;
   return action.at + Math.min(INTRO, Math.round(((timeout?.at ?? Number.POSITIVE_INFINITY) - action.at) / 3));
@@ -258,7 +259,7 @@ function isSound({ snapshot }: Situation, found: Found): boolean {
   );
 }
 
-/** One trouble often reveals the next, so a swarm has recovered only once the visitors have had none for this long. */
+/** One problem often reveals the next, so a swarm has recovered only once the visitors have had none for this long. */
 const CALM_FOR = 5 * SECOND;
 
 const areVisitorsInTrouble = (trigger: EventRef, { snapshot, now }: Situation): boolean =>

@@ -1,3 +1,4 @@
+/** Builds the captions for the loss of nodes: one for each phase, and the closing summary (recap). */
 import { plural, t } from '@lingui/core/macro';
 import { mayStillRunText, stillRunningText } from '../../words/findings/node-words.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
@@ -74,7 +75,7 @@ export function lossRecap(outcome: Outcome<'nodes'>, lost: readonly string[]): C
   );
 }
 
-/** A surprise comes before the good news. */
+/** Returns the recap's second sentence. Anything unexpected takes priority over the good news. */
 function aftermathText({ election, moved, stillRunning, globalTasks, jobTasks, watched }: Outcome<'nodes'>): string {
   const leader = election?.leader ?? watched?.newLeader;
   if (watched?.mayStillRun)

@@ -1,4 +1,7 @@
-/** A host founds a swarm, joins one, changes its role, or leaves as the last one. Any other departure is told as a loss. */
+/**
+ * Detects the story (the caption's steps) of a host that creates a swarm, joins one, changes its role, or leaves as the
+ * last one. `loss/story.ts` covers any other departure.
+ */
 import type { MemberChange, MemberStep } from '../../../protocol/story.ts';
 import { type EventRef, latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { Milestone, Transition } from '../../facts/history/member-history.ts';
@@ -102,9 +105,11 @@ function progressOf(
 const stepOf = (one: Transition, situation: Situation, found: Found): MemberStep | undefined =>
   progressOf(one, situation, found).find(([, isDone]) => !isDone)?.[0];
 
-/** Of several hosts, only the first is shown slowly. */
+/** Returns a host's current step. Of several hosts, only the first is shown in slow motion. */
 function moving(one: Transition, isFirst: boolean, situation: Situation, found: Found): Moving | null {
-  const [step, last, machine] = [stepOf(one, situation, found), lastEventOf(one), situation.machineNamed(one.host)];
+  const step = stepOf(one, situation, found);
+  const last = lastEventOf(one);
+  const machine = situation.machineNamed(one.host);
   if (!step || situation.now - last.at >= STEP_WITHIN || (found.standstill && step !== 'founded')) return null;
   const isAway =
     !machine?.power || machine.daemon !== 'running' || (one.change === 'promote' && found.absenceOf(one.nodeId));

@@ -1,3 +1,4 @@
+/** Builds the captions for a swarm's creation, a join, a promotion or a demotion: each step, and the recap. */
 import { plural, t } from '@lingui/core/macro';
 import { isIntroduced } from '../../words/introduced-terms.ts';
 import { toleranceText } from '../../words/tolerance.ts';

@@ -1,4 +1,4 @@
-/** The quorum is lost. Nothing else happens after that, so the consequences are explained one after the other. */
+/** Detects the story (the caption's steps) of a lost quorum. Nothing happens then, so the steps explain the effects. */
 
 import { isLostForGood, type QuorumFigures } from '../../../protocol/finding.ts';
 import type { StoryAction, StoryPhase, StoryStep } from '../../../protocol/story.ts';

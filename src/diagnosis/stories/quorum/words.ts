@@ -1,3 +1,4 @@
+/** Builds the captions for a lost quorum: one for each phase, and the closing summary (recap). */
 import { plural, t } from '@lingui/core/macro';
 import { lockedText } from '../../words/findings/outage-text.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';

@@ -1,6 +1,7 @@
 /**
- * Nodes return or a partition heals. The nodes rejoin, and nothing is rebalanced. A returning manager can also bring back the quorum,
- * or unseat the leader with the higher term that it reached while it was cut off.
+ * Detects the story (the caption's steps) of nodes that return or a partition that heals. The nodes rejoin, and nothing
+ * is rebalanced. A returning manager can also restore the quorum, or unseat the leader with the higher term that it
+ * reached while it was cut off.
  */
 
 import type { Micros } from '../../../protocol/events.ts';
@@ -75,7 +76,7 @@ function wasUnseated(
   return history.raft.campaigns.some((campaign) => campaign.term === steppedDownTo && managers.has(campaign.candidate));
 }
 
-/** Returns true if the last leader was gone at the time of the return, or is itself returning and has lost its office. */
+/** Returns true if the last leader was gone at the time of the return, or is itself returning and no longer leads. */
 function wasLeaderless(
   { leader, ended, hasFailed }: Leadership,
   trigger: EventRef,
@@ -160,7 +161,7 @@ function returning({ nodes, action }: Return, { reach, history, snapshot }: Situ
   };
 }
 
-/** The wait for an election timer. After an unseating, that is what it explains. */
+/** Returns the step that waits for an election timeout. If the leader was unseated, the step explains that. */
 function leaderless({ nodes, action, unseated }: Return, election: EventRef, situation: Situation): Moving | null {
   const wait = waiting(election, unseated ? election.at : action.at + BOOT, situation);
   if (!unseated || wait?.phase.is !== 'timers') return wait;
@@ -233,8 +234,9 @@ function settling(
 }
 
 /**
- * Finds the tasks that start because of the return. A node that returns before it is marked Down reports that its containers died, and
- * those tasks are restarted. Others have waited for it. An update and the replacement of a task that failed by itself have their own stories.
+ * Finds the tasks that start because of the return. A node that returns before it is marked Down reports that its
+ * containers died, and those tasks are restarted. Others have waited for it. An update and the replacement of a task
+ * that failed by itself have their own stories.
  */
 function recoveryOf(
   { nodes, action }: Return,

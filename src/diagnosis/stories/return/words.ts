@@ -1,3 +1,4 @@
+/** Builds the captions for nodes that return to the swarm: one for each phase, and the closing summary (recap). */
 import { t } from '@lingui/core/macro';
 import type { ReturnedNode } from '../../../protocol/story.ts';
 import { isIntroduced } from '../../words/introduced-terms.ts';

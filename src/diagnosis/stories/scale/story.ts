@@ -1,4 +1,7 @@
-/** Services are created or scaled: the desired state is stored, then tasks are created, scheduled and started, or stopped. */
+/**
+ * Detects the story (the caption's steps) of creating or scaling services: the desired state is stored, then tasks are
+ * created, scheduled and started, or stopped.
+ */
 
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { ServiceChange, StoryAction, StoryStep } from '../../../protocol/story.ts';
@@ -75,7 +78,7 @@ export const scaleStories: Teller = (situation, found) => {
 
 const isShrinking = ({ from, to }: ServiceChange): boolean => from !== null && to !== null && to < from;
 
-/** The services that are told together, and how far their slots have come. */
+/** The services that share a story, and how far their slots have come. */
 interface Rollout extends SlotProgress {
   group: readonly Scaling[];
   services: ServiceChange[];
@@ -88,7 +91,7 @@ interface Rollout extends SlotProgress {
   isAwaited: boolean;
   /** A new task or its node has failed. What follows is the story of that failure. */
   isHandedOver: boolean;
-  /** A new slot has had so many tasks that the history no longer tells how it began. */
+  /** A new slot has had so many tasks that the history has dropped its first one. */
   isForgotten: boolean;
 }
 
@@ -210,7 +213,7 @@ function stopping({ trigger, removed, shrinks }: Rollout, situation: Situation, 
   };
 }
 
-/** No task is on its way: either the orchestrator has not reacted yet, or the story is over. */
+/** Returns the status while no task starts or stops: the orchestrator has yet to react, or the story is over. */
 function settling(rollout: Rollout, situation: Situation, found: Found): Moving | Ended | null {
   const { group, services, trigger, action, added, removed, isAwaited, isHandedOver } = rollout;
   const age = situation.now - action.at;
@@ -276,7 +279,7 @@ function stepBlockedBy(obstacle: Entry): StoryStep {
   return obstacle.traits.failure === 'waiting' ? 'scheduled' : 'started';
 }
 
-/** A node that was away reports the end of a task only after its return. */
+/** Returns when a removed task ended. If its node was away and reported late, the order to stop counts instead. */
 function endOf({ node, stopped, ended }: TaskRecord, { history }: Situation): EventRef | null {
   const { repaired = null } = history.nodes.machines.get(node ?? '') ?? {};
   const isLate = [repaired, history.links.restored].some(
@@ -285,7 +288,7 @@ function endOf({ node, stopped, ended }: TaskRecord, { history }: Situation): Ev
   return isLate ? stopped : ended;
 }
 
-/** A task on an absent node never reports its end, so nothing waits for it. */
+/** Returns the task if it is still stopping. One on an absent node never reports its end, so it is not awaited. */
 function stoppingTask({ id, ended, nodeId }: TaskRecord, situation: Situation, found: Found): TaskView | undefined {
   const task = situation.tasks.get(id);
   return !task || isWanted(task) || ended || nodeId === null || found.absenceOf(nodeId) ? undefined : task;

@@ -1,3 +1,4 @@
+/** Builds the captions for creating or scaling services: one for each phase, and the closing summary (recap). */
 import { plural, t } from '@lingui/core/macro';
 import type { ServiceChange } from '../../../protocol/story.ts';
 import { isIntroduced } from '../../words/introduced-terms.ts';

@@ -1,4 +1,7 @@
-/** A service's spec changes. A rolling update or a rollback replaces its tasks slot by slot, and then completes, pauses or rolls back. */
+/**
+ * Detects the story (the caption's steps) of a rolling update or a rollback, which replaces a service's tasks slot by
+ * slot, and then completes, pauses or rolls back.
+ */
 
 import type { Micros } from '../../../protocol/events.ts';
 import { imageChange } from '../../../protocol/image-change.ts';
@@ -40,7 +43,8 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
   const { update } = record;
   if (!update || !isTold(update, situation)) return null;
   const { state, isManualRollback } = update;
-  // The history is ahead of the store until a change is committed. A new spec clears the status before its update begins.
+  // The history is ahead of the store until a change is committed. A new spec clears the status before its update
+  // begins.
   const isAhead = (row.updateStatus?.state ?? 'updating') !== state && (row.updateStatus || !situation.isWatched);
   const last: StoryStep = state.endsWith('paused')
     ? 'paused'
@@ -65,7 +69,7 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
   };
 }
 
-/** The update is under way for as long as the store says so. */
+/** Returns the status of an update that has no step to show. It lasts for as long as the store says it is running. */
 function silence({ updateStatus }: ServiceView, { lastEvent }: ServiceRecord, { state, stateSet }: Update): Silent {
   const isRunning = updateStatus?.state === 'updating' || updateStatus?.state === 'rollback_started';
   const isDone = updateStatus?.state === state && state.endsWith('completed');
@@ -78,7 +82,7 @@ function firstAssignment({ slots }: ServiceRecord, from: EventRef): Micros {
   return (earliest(own.map(({ assigned }) => assigned)) ?? from).at;
 }
 
-/** Returns true if the story has given up the caption, because a new task waited long for a node, or for its node to return. */
+/** Returns true if the story was blocked, because a new task waited long for a node, or for its node to return. */
 function wasHeldUp({ slots }: ServiceRecord, update: Update, situation: Situation): boolean {
   const wasBlocked = ({ unfit, running, stopped, ended }: TaskRecord): boolean =>
     unfit !== null && ((running ?? stopped ?? ended)?.at ?? situation.now) - unfit.at >= BLOCKED_AFTER;
@@ -272,7 +276,7 @@ function read(
   };
 }
 
-/** The updater of a global service leaves paused nodes alone. After a rollback, their tasks may well have the restored spec. */
+/** Returns the paused nodes that a global service's update skipped, unless a rollback has restored their spec. */
 function skippedNodes(
   { slots }: ServiceRecord,
   from: EventRef,

@@ -1,3 +1,4 @@
+/** Builds the captions for a rolling update or a rollback: one for each phase, and the closing summary (recap). */
 import { t } from '@lingui/core/macro';
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import { changesText, firstPhrases } from '../../words/change-summary.ts';
@@ -40,7 +41,7 @@ function progressText(phase: Phase<'updating'>): string {
   if (error) return t`A new task finds no node: “${error}”.`;
   if (phase.awaitsUnplaced) return unplacedWaitText();
   const work = tasks ? t`Now replacing ${tasks}.` : phase.isDelayed ? t`The updater waits for the update delay.` : '';
-  // On a watched swarm, the viewer has not typed the change and may have missed its beginning.
+  // On a watched (real) swarm, the viewer has not typed the change and may have missed its beginning.
   const isWatched = typeof phase.changes.image === 'string';
   return newTaskFailure(phase) || (isWatched && differenceText(phase.changes)) || work;
 }
