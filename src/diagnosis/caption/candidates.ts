@@ -1,4 +1,7 @@
-/** The sources of the caption. Each offers candidates, and knows nothing of the others' offers. */
+/**
+ * Proposes topics for the caption, the two lines of text that explain the cluster. Each source (page state, the user's
+ * request, findings, the current story) offers candidates with a tier, and `caption-choice.ts` picks one.
+ */
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import { LOOP_GAP } from '../../protocol/request-story.ts';
@@ -31,8 +34,8 @@ function ofPage({ now, raftHold, isFollowing, reportAt = NEVER }: Moment): Candi
 }
 
 /**
- * Until a loop has ended, it counts from its first request, and so yields to all that has happened since. A request without
- * an answer always does, so that the finding about its failure wins.
+ * Offers the request that the user typed. A running loop of requests is dated by its first one, so anything newer wins.
+ * So is a request without an answer, so that the finding about its failure wins.
  */
 function ofRequest({ now, typedRequest: request, story }: Moment): Candidate[] {
   if (!request) return [];
@@ -53,7 +56,7 @@ function ofStory({ story, now }: Moment): Candidate[] {
 
 export const isMoving = (story: StoryView | null | undefined): boolean => endOf(story) === NEVER;
 
-/** Without a story, it is before everything. */
+/** Returns when the story ended: `NEVER` while it is in progress, and -1 if there is none. */
 function endOf(story: StoryView | null | undefined): Micros {
   if (!story) return -1;
   return story.phase.is === 'recap' ? story.phase.endedAt : NEVER;
@@ -72,14 +75,14 @@ function ofFindings(moment: Moment): Candidate[] {
 
 type Offer = (finding: Finding, moment: Moment) => { tier: Tier; since?: Micros } | false;
 
-/** A recap is in the snapshot only while it matters more than other problems, so just its own can displace it. */
+/** Places a problem. A story's recap exists only while it outranks other problems, so only its own displace it. */
 const ofProblem: Offer = (finding, moment) => {
   const { story } = moment;
   if (TRAITS[finding.code].harm === 'worked-around') return { tier: 'worked-around' };
   return (!story || holdsUp(finding, story, moment)) && { tier: 'problem' };
 };
 
-/** A story has not ended well while it is blocked, or while requests fail for a reason that no surprise gives. */
+/** Returns true if the finding blocks the story, or makes requests fail for a reason that no surprise gives. */
 function holdsUp(
   { id, code, severity, subject }: Finding,
   story: StoryView,
@@ -93,10 +96,10 @@ function holdsUp(
   return story.findings.includes(id) && (blocker ? code === blocker.code : failsRequests && !isWithoutQuorum(story));
 }
 
-/** Nothing does more harm, and its recap lasts until the quorum is back. */
+/** Returns true for the story of a lost quorum, whose recap lasts until the quorum is back. */
 export const isWithoutQuorum = ({ steps }: StoryView): boolean => steps.includes('quorum-lost');
 
-/** The story has brought it about, and no command or fault has followed it. */
+/** Returns true if the finding arose during the story, and no command or fault has followed it. */
 export const isOfStory = ({ isNew, since }: Finding, story: StoryView | null | undefined): boolean =>
   isNew && since >= (story ? beginningOf(story) : NEVER);
 
@@ -107,7 +110,7 @@ const inPlaceOfRecap: Offer = (note, moment) =>
     ? { tier: 'news', since: Math.max(note.since, endOf(moment.story)) }
     : ofNote(note, moment);
 
-/** The user's later request, or a loop that also had answers, says more than one failure. */
+/** Returns true if a later request of the user, or a loop that also had answers, supersedes this failure. */
 const isSuperseded = ({ since }: Finding, { typedRequest: request }: Moment): boolean =>
   Boolean(request && request.run.answers.length > 0 && since <= request.endedAt);
 

@@ -1,4 +1,7 @@
-/** Chooses what the caption is about: the best candidate of the highest tier, and the surprise or note that follows it. */
+/**
+ * Chooses the topic of the caption, the two lines of text that explain the cluster: the best candidate of the highest
+ * tier. It also picks the second line, which is a surprise (an unexpected side effect) or another finding.
+ */
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import { LOOP_FROM } from '../../protocol/request-story.ts';
@@ -20,7 +23,7 @@ export interface CaptionChoice {
   note: Finding | undefined;
   /** The ids of the findings that it covers. */
   told: string[];
-  /** The request that can be followed from here. */
+  /** The request whose path the caption offers to follow. */
   offer: 'typed' | 'failed' | undefined;
 }
 
@@ -39,7 +42,7 @@ export function chooseCaption(moment: Moment): CaptionChoice {
   };
 }
 
-/** The recaps of a lesson's earlier steps have been dismissed, so whatever comes with a story is news. */
+/** Collects the candidates, without those from before the lesson's step. With a story, all count as new. */
 function candidatesOf(moment: Moment): Candidate[] {
   const { story, stepBeganAt = -1 } = moment;
   const begin = story ? -1 : stepBeganAt;
@@ -53,13 +56,13 @@ function bestOf(candidates: readonly Candidate[]): Candidate & { takesSurprise: 
   return { ...own[0]!, takesSurprise };
 }
 
-/** A finding does not cover the other parts of a story that it holds up. */
+/** Returns the ids of the findings that a topic covers. A finding that blocks a story covers only itself. */
 function toldBy(topic: Topic): string[] {
   if (topic.is === 'story') return topic.story.findings;
   return topic.is === 'finding' ? [topic.finding.id] : [];
 }
 
-/** Returns true if the surprise may be the second line of this topic. A note needs its own. */
+/** Returns true if the surprise may be the second line of this topic. A note keeps its own second line. */
 function follows(surprise: Surprise, topic: Topic, { now, story, lastAction }: Moment): boolean {
   const kind = kindOf(surprise);
   const actedAt = lastAction?.at ?? 0;
@@ -76,7 +79,10 @@ function follows(surprise: Surprise, topic: Topic, { now, story, lastAction }: M
 /** A fault that has no story of its own, such as a firewall's rule, overlaps a story that begins within this time. */
 const OVERLAP: Micros = 15_000_000;
 
-/** A step makes room only for the user's latest fault. The recap of a lost quorum lasts, so it must not hide an older outage. */
+/**
+ * Returns the finding to mention below a story. While the story is in progress, that can only be the user's latest
+ * fault or a note. The recap of a lost quorum lasts, so it must not hide an older outage.
+ */
 function noteBeside(story: StoryView, { findings = [] }: Moment): Finding | undefined {
   const others = findings.filter(({ subject }) => !story.nodes.includes(subject.name));
   const faults = others.filter((one) => isFault(one, findings) && !story.findings.includes(one.id));
@@ -92,7 +98,7 @@ function noteBeside(story: StoryView, { findings = [] }: Moment): Finding | unde
 const isFault = (finding: Finding, findings: readonly Finding[]): boolean =>
   finding.severity === 'problem' && TRAITS[finding.code].harm !== 'worked-around' && !causeOf(finding, findings);
 
-/** A loop that runs beside a story is not offered, so that the story keeps its control. */
+/** Returns which request to offer for following. A loop during a story is left out, so the story keeps its button. */
 function offerOf(
   topic: Topic,
   { typedRequest: request, story, findings = [], stepBeganAt = -1 }: Moment,

@@ -1,11 +1,11 @@
-/** The caption for a finding: its symptom, and the one sentence that helps most. The problem list has the others. */
+/** Builds the caption for a finding: its symptom, and the most helpful sentence. The problem list has the rest. */
 import type { Finding } from '../../protocol/finding.ts';
 import { TRAITS, toldAs } from '../findings/finding-traits.ts';
 import { hintFor, subjectOf, wordsOf } from '../findings/finding-words.ts';
 import { causeOf, effectsOf } from '../findings/relations.ts';
 import type { CaptionText } from '../words/wording.ts';
 
-/** Returns the finding whose words stand for this one. */
+/** Returns the finding whose text is shown for this one: its cause or itself. */
 export const speakerOf = (finding: Finding, findings: readonly Finding[]): Finding =>
   (toldAs(finding) === 'by-cause' && causeOf(finding, findings)) || finding;
 
@@ -26,7 +26,7 @@ export function describeFinding(chosen: Finding, findings: readonly Finding[]): 
     fix: fixes.find(Boolean),
     why: subjectOf(finding),
     isAlarming: chosen.severity === 'problem',
-    // A service that fails by itself is better served by the reason than by the obvious result.
+    // For a service that fails by itself, the reason helps more than a surprise about the obvious result.
     keepsReason: failure !== null || harm === 'requests',
   };
 }

@@ -1,17 +1,17 @@
-/** The input and the output of the caption's choice. */
+/** The input from which the caption is chosen, and the topics that it can have. */
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import type { TypedRequest } from '../../protocol/request-story.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { StoryView } from '../../protocol/story.ts';
 
-/** A snapshot, and what the page adds to it. */
+/** The relevant fields of a snapshot, and the page's own state. */
 export interface Moment
   extends Pick<Snapshot, 'now' | 'story' | 'findings' | 'surprises' | 'lastAction' | 'typedRequest' | 'raftHold'> {
   isFollowing?: boolean;
   /** When the failure test ended, if its report is open. */
   reportAt?: Micros | undefined;
-  /** A lesson's text describes the cluster that its step begins with, so the caption tells only what has happened since. */
+  /** When the lesson's current step began. Its text covers the past, so the caption shows only newer topics. */
   stepBeganAt?: Micros | undefined;
 }
 

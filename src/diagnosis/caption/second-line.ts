@@ -1,4 +1,4 @@
-/** Puts the chosen surprise or note, or else the visitors' verdict, below a headline. */
+/** Fills the caption's second line with the chosen surprise or note, or else with what the visitors noticed. */
 import type { Finding } from '../../protocol/finding.ts';
 import type { Surprise } from '../../protocol/surprise.ts';
 import { subjectOf, wordsOf } from '../findings/finding-words.ts';
@@ -29,11 +29,11 @@ function withSurprise(text: CaptionText, surprise: Surprise, finding: Finding | 
   const alone = { ...text, rest: sentence };
   if (!text.keepsReason) return alone;
   if (isResult) return withRemark(text, sentence);
-  // Of the surprises of other services, only an outage is told beside a finding's reason.
+  // Of the surprises about other services, only an outage is added to a finding's reason.
   return finding && kindOf(surprise).follows !== 'any-story' ? text : withRemark(text, sentence, alone);
 }
 
-/** Returns `fallback` if the second line has no room for it. */
+/** Appends a sentence to the second line. Returns `fallback` if it does not fit. */
 function withRemark(text: CaptionText, remark: string, fallback = text): CaptionText {
   // A quoted error and the engineer's raw event each count as one word.
   const words = `${text.rest} ${remark}`.replace(/“[^”]*”|\[.*\]/g, 'X').split(' ').length;

@@ -1,8 +1,9 @@
 /**
- * The one table that ranks the candidates for the caption, highest tier first. The README gives the reason for each tier.
+ * Ranks the candidates for the caption (the text that explains the cluster), highest tier first. README.md explains
+ * each.
  *
- * - `order`: which of the tier's candidates wins. Findings arrive with the most harmful first, and `listed` keeps that order.
- * - `takesSurprise`: a surprise may replace its second line.
+ * - `order`: which of the tier's candidates wins. Findings arrive with the most harmful first, and `listed` keeps that.
+ * - `takesSurprise`: a sentence about an unexpected side effect may replace the second line.
  */
 export const TIERS = [
   { name: 'exploring', order: 'listed', takesSurprise: false },

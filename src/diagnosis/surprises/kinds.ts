@@ -1,4 +1,4 @@
-/** The one table that ranks the surprises, and says which headlines each may follow. */
+/** Ranks the kinds of surprise (unexpected side effects), and says below which caption headlines each may appear. */
 import type { Surprise } from '../../protocol/surprise.ts';
 
 interface Kind {
@@ -6,7 +6,10 @@ interface Kind {
   rank: number;
   /** It describes the present. The others describe an event, which the user's next action outdates. */
   isPresent: boolean;
-  /** Two lines read as cause and effect, so only failing requests follow a story that began after them. */
+  /**
+   * The stories that it may follow, either at any step or only in their recap. `own` means that it arose during the
+   * story. Two lines read as cause and effect, so only failing requests may be older than the story.
+   */
   follows: 'any-story' | 'own-story' | 'any-recap' | 'own-recap';
 }
 

@@ -1,4 +1,4 @@
-/** Says a surprise in one sentence, which includes its cause. */
+/** Describes a surprise (an unexpected side effect of a change) in one sentence, which includes its cause. */
 import type { Surprise } from '../../protocol/surprise.ts';
 import { placementText } from './placement/words.ts';
 import { requestsResultText, requestsText } from './requests/words.ts';
@@ -18,7 +18,7 @@ export function surpriseText(surprise: Surprise): string {
   }
 }
 
-/** Says it below the headline of its cause, or of the same service. */
+/** Describes it without the cause, for use below a headline about that cause or the same service. */
 export function resultText(surprise: Surprise): string {
   if (surprise.is === 'requests') return requestsResultText(surprise);
   return surprise.is === 'running-tasks' && surprise.difference === 'too-few'

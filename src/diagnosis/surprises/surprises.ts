@@ -1,4 +1,7 @@
-/** Runs the four comparisons. They need the simulator's knowledge of the hosts, so a watched swarm has no surprises. */
+/**
+ * Collects the surprises: unexpected side effects of a change, such as lost data, for the caption's second line. They
+ * need the simulator's knowledge of the hosts, so a watched (real) swarm has none.
+ */
 import type { Surprise } from '../../protocol/surprise.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { CLUSTER, type Found } from '../findings/rule.ts';

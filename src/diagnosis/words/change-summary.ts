@@ -9,7 +9,7 @@ export function changePhrases(changes: SpecChanges): string[] {
   return [...mainChanges(changes), ...settings.map(settingPhrase), ...(forced && !rollback ? [t`forced update`] : [])];
 }
 
-/** The event log has the other changes. */
+/** Returns the first two phrases, and an ellipsis if there are more. The event log has them all. */
 export function firstPhrases(changes: SpecChanges): string[] {
   const phrases = changePhrases(changes);
   return phrases.length > 2 ? [...phrases.slice(0, 2), '…'] : phrases;

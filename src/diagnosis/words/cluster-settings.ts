@@ -1,4 +1,4 @@
-/** The settings of `docker swarm update`, named as `docker info` names them. */
+/** Formats the settings of `docker swarm update` for display, under the names that `docker info` uses. */
 import { plural, t } from '@lingui/core/macro';
 import type { SettingChanges, SwarmCredential } from '../../protocol/event-payloads.ts';
 import type { ClusterSettings } from '../../protocol/snapshot.ts';

@@ -1,4 +1,4 @@
-/** Explains the well-known ways in which a container does not run. In each list, the first sentence is the cause and the last the remedy. */
+/** Explains well-known reasons why a container does not run. Each list has the cause first and the remedy last. */
 
 import { t } from '@lingui/core/macro';
 import { parseImageReference } from '../../docker/image-reference.ts';

@@ -1,6 +1,6 @@
 /**
- * The terms that labels and captions avoid until the course has introduced them. Like the language, this is a setting of the
- * page (`ui/state/pending-terms.ts`). Outside a built-in lesson or scene, every term counts as introduced.
+ * The terms that labels and captions avoid until the course has introduced them. Like the language, this is a setting
+ * of the page (`ui/state/pending-terms.ts`). Outside a built-in lesson or scene, every term counts as introduced.
  */
 
 /** Each is an id of the glossary. */

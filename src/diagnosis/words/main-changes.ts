@@ -1,4 +1,4 @@
-/** Names the changes of a service that fit on the scrubber. `change-summary.ts`, which is loaded later, has the others. */
+/** Describes a service's new image or replica count for the timeline. `change-summary.ts` (lazy) has all changes. */
 import { t } from '@lingui/core/macro';
 import type { SpecChanges } from '../../protocol/event-payloads.ts';
 import { imageChange } from '../../protocol/image-change.ts';

@@ -1,4 +1,4 @@
-/** The names by which captions and findings call tasks, containers and addresses. */
+/** Returns the display names of tasks, containers and IP addresses, for captions and findings. */
 import { t } from '@lingui/core/macro';
 import type { ContainerAt } from '../../protocol/finding.ts';
 import type { AddressOwner, AddressOwners } from '../../protocol/network-view.ts';
@@ -6,7 +6,7 @@ import { isNumbered, withoutIds } from '../../protocol/task-slot.ts';
 
 export const onNode = (name: string, node: string): string => t`${name} on ${node}`;
 
-/** A global task has no number, so its node tells it from the others. Without a node, the name has to begin its sentence. */
+/** Names a task. A global task has no slot number, so its node is added; without one, the name is capitalised. */
 export function taskName(task: string, node: string | null | undefined): string {
   if (isNumbered(task)) return task;
   const service = task;

@@ -1,4 +1,4 @@
-/** Explains the classic network puzzles: what lies behind a dropped packet, and how to fix it. */
+/** Explains why a packet was dropped (MTU, idle timeout, overlapping subnets), and how to fix that. */
 import { t } from '@lingui/core/macro';
 import type { DropDetail } from '../../protocol/hop-rules.ts';
 

@@ -1,6 +1,4 @@
-/**
- * Turns the engine's reason codes into text. Reasons are whole sentences; names of filters and requirements are labels.
- */
+/** Turns the engine's reason codes into text: whole sentences for reasons, and labels for filters and requirements. */
 
 import { plural, t } from '@lingui/core/macro';
 import type { DropDetail } from '../../protocol/hop-rules.ts';

@@ -1,3 +1,4 @@
+/** Formats durations of simulated time for display. */
 import { plural } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
 

@@ -1,3 +1,4 @@
+/** Describes a swarm's tolerance of manager failures, for the caption after a change of the managers. */
 import { plural, t } from '@lingui/core/macro';
 import type { QuorumFigures } from '../../protocol/finding.ts';
 import { isIntroduced } from './introduced-terms.ts';

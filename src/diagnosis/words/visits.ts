@@ -1,4 +1,4 @@
-/** Translates the names in the examples' visits. A teacher's own names stay as they were written. */
+/** Translates the names of visits (simulated user actions) in the built-in examples. Custom names stay as written. */
 import { plural, t } from '@lingui/core/macro';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { NoticedVisit } from '../../protocol/story.ts';

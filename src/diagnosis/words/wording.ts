@@ -1,4 +1,4 @@
-/** The parts that captions are made of. */
+/** The type of a caption's text (the two lines that explain the cluster), and formatting helpers for all messages. */
 import { plural } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { numberText } from '../../lib/number-text.ts';
@@ -22,7 +22,7 @@ export interface CaptionText {
   keepsReason?: boolean;
   /** The object that "Why?" opens in the inspector. */
   why?: ObjectRef;
-  /** The piece of code in `lead` that is marked as wrong. */
+  /** The part of `lead`, such as a mistyped option, that is highlighted as wrong. */
   misfit?: string | undefined;
   /** It states a problem. */
   isAlarming?: boolean;
@@ -31,7 +31,7 @@ export interface CaptionText {
 
 export const say = (lead: string, ...rest: string[]): CaptionText => ({ lead, rest: rest.filter(Boolean).join(' ') });
 
-/** Marks a command, an option or a file's key inside a sentence. The page sets it as code, and plain text keeps the backticks. */
+/** Wraps a command, an option or a key in backticks. The page sets it as code, and plain text keeps them. */
 export const code = (text: string): string => `\`${text}\``;
 
 /** Joins names as the page's language does: `a, b and c`. */

@@ -1,13 +1,13 @@
 /**
- * The new tasks of one action were not spread. Either at least three of them, and four in five, went to one node, or they
- * crowded onto the only Ready nodes while others that work now got none. The cause is the most specific one that agrees with
- * the scheduler's record for four in five of the tasks.
+ * Detects the surprise (an unexpected side effect) that the new tasks of one action were not spread. Either at least
+ * three of them, and four in five, went to one node, or they crowded onto the only Ready nodes while others that work
+ * now got none. The cause is the most specific one that fits the scheduler's record for four in five of the tasks.
  *
- * It appears once the action has placed all its tasks, so that its figures hold still. The newest action comes first. It is
- * no surprise while no other node could take a task: in a swarm of one, beside nodes that are Down, or if all come from drained ones.
+ * It appears once the action has placed all its tasks, so that its numbers are final. The newest action comes first. It
+ * is no surprise while no other node could take a task: in a swarm of one, or if the others are Down or being drained.
  *
- * Limits: without one common cause there is no surprise. In a turn too large to trace in full, a decision without detail
- * counts like the traced one before it, and only the first 64 rejected nodes are known.
+ * Limits: without one common cause there is no surprise. In a batch too large to trace in full, a decision without
+ * detail counts like the traced one before it, and only the first 64 rejected nodes are known.
  */
 import type { NodeView } from '../../../protocol/snapshot.ts';
 import type { PlacementSurprise } from '../../../protocol/surprise.ts';

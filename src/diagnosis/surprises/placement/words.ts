@@ -1,3 +1,4 @@
+/** Builds the caption's sentence about new tasks that were not spread over the nodes, with the reason. */
 import { plural, t } from '@lingui/core/macro';
 import type { PlacementSurprise } from '../../../protocol/surprise.ts';
 import { code, listed } from '../../words/wording.ts';

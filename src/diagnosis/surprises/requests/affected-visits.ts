@@ -1,10 +1,12 @@
+/** Finds the visits (simulated user actions, such as voting) that fail because certain services do not answer. */
 import type { NoticedVisit } from '../../../protocol/story.ts';
 import { chainFrom } from '../../facts/load/calls.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 
 /**
- * Returns the visits that depend on these services, once one of them keeps failing. They fail one after another, and a sentence
- * should not follow each. `isCutOff`: callers on the services' own side are still answered, so occasional failures are enough.
+ * Returns the visits that depend on these services, once one of them keeps failing. They fail one after another, and a
+ * sentence should not follow each. `isCutOff`: callers on the services' own side are still answered, so occasional
+ * failures are enough.
  */
 export function affectedVisits(
   serviceIds: readonly string[],

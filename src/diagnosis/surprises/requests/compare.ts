@@ -1,6 +1,7 @@
 /**
- * Compares the requests that used to be answered with those that are now. It follows the recorded connections from the clients to
- * the first service that cannot answer. A service that has never answered is no surprise, and overload has its own findings.
+ * Detects the surprise (an unexpected side effect) that requests which used to be answered now fail. It follows the
+ * recorded connections from the clients to the first service that cannot answer. A service that has never answered is
+ * no surprise, and overload has its own findings.
  */
 import { groupBy } from '../../../lib/group-by.ts';
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
@@ -22,7 +23,7 @@ export function compareRequests(situation: Situation, found: Found): RequestsSur
   return [...outages, ...uncountedWrites(situation), ...failuresOnTheWay(situation, found)];
 }
 
-/** Once no replacement can come, the reason for that says more than how the tasks ended. */
+/** If no replacement task can come, gives the reason for that in place of how the tasks ended. */
 function withObstacle(outage: Unanswered, found: Found): Unanswered {
   if (outage.is === 'no-task' && found.standstill?.severity === 'problem') return { ...outage, is: 'no-leader' };
   const pending = (outage.is === 'no-task' || outage.is === 'lost') && found.get(outage.service.id, 'unschedulable');
@@ -31,7 +32,7 @@ function withObstacle(outage: Unanswered, found: Found): Unanswered {
   return { ...outage, is: 'no-node', suitable: isConstrained ? unavailable.map(({ node }) => node) : [] };
 }
 
-/** Returns the nearest to the clients first. A service behind one that cannot answer is not the reason why requests fail. */
+/** Returns the services that cannot answer, nearest to the clients first, but none that is behind another such. */
 function unansweredServices(situation: Situation): Unanswered[] {
   const connections = (situation.snapshot.network?.connections ?? []).filter(
     ({ to, succeeded }) => to?.kind === 'service' && succeeded > 0,
@@ -54,13 +55,13 @@ function unansweredServices(situation: Situation): Unanswered[] {
   return [...unanswered.values()];
 }
 
-/** Returns true if the service has new tasks, which cannot get ready because they call a service that does not answer. */
+/** Returns true if the service's new tasks cannot get ready, because they call a service that does not answer. */
 const awaits = ({ is, since }: Outage, { to, lastFailure }: ConnectionView, situation: Situation): boolean =>
   (is === 'lost' || is === 'no-task') &&
   (lastFailure?.at ?? 0) > Math.max(situation.now - RECENT, is === 'lost' ? since.at : 0) &&
   outageOf(to!.id, situation) !== null;
 
-/** A request to a dead host fails only at its timeout, so it is enough that the connection was in use. */
+/** Returns true if callers miss the service. A request to a dead host fails late, so recent use is enough. */
 function isMissed(
   { from, to, lastSuccessAt, lastFailure }: ConnectionView,
   { is, since }: Outage,

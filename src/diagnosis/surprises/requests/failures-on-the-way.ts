@@ -1,4 +1,4 @@
-/** Finds the requests that keep failing on their way, although their service has working tasks. */
+/** Finds requests that keep failing in the network although their service has working tasks, for the caption. */
 import type { RequestsCause, RequestsSurprise } from '../../../protocol/surprise.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
@@ -19,7 +19,7 @@ export function failuresOnTheWay(situation: Situation, found: Found): RequestsSu
     .sort((a, b) => a.origin.id - b.origin.id);
   const absences = faults.filter(({ traits }) => traits.aspect === 'absence');
   const isOnly = all.every(({ cause }) => isEntry(cause) && absences.includes(cause));
-  // Requests meet the nodes that the leader has not given up on by turns, and the sentence should not change with each.
+  // Requests hit the silent nodes in turn, so all are named to keep the sentence stable.
   const silent = found.withCode('node-silent').filter(({ figures }) => figures.outage !== null);
   const nodes = [
     ...new Set([...absences, ...silent, ...found.withCode('node-rejoining')].map(({ subject }) => subject.name)),
@@ -31,7 +31,7 @@ export function failuresOnTheWay(situation: Situation, found: Found): RequestsSu
   });
 }
 
-/** It names one service, so that the sentence holds still: one that is not answered at all, or else the first that failed. */
+/** Names one service, to keep the sentence stable: one that is never answered, or else the first that failed. */
 function surpriseOf(
   { id, origin }: Entry,
   cause: RequestsCause,
@@ -48,7 +48,8 @@ function surpriseOf(
     );
   const total = cause.is === 'absent-node' ? undefined : failing.find(isUnanswered);
   const { subject } = total ?? failing[0]!;
-  // A connection that has never been answered does not lead to its service, so the visits are found through its caller too.
+  // A connection that has never been answered does not lead to its service, so the visits are found through its caller
+  // too.
   const caller = situation.snapshot.services.find(({ name }) => name === total?.figures.from);
   const visits = total ? affectedVisits([subject.id, caller?.id ?? subject.id], false, situation) : [];
   const effect = visits.length > 0 ? 'all' : 'some';

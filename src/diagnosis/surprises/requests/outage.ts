@@ -1,4 +1,4 @@
-/** Says whether any task of a service can answer, from the containers on the hosts. That needs no manager. */
+/** Finds out whether any task of a service can answer, and if not, why. It reads containers, so needs no manager. */
 import type { Workload } from '../../../protocol/connection-view.ts';
 import { isUp } from '../../../protocol/really-running.ts';
 import type { ContainerView } from '../../../protocol/snapshot.ts';
@@ -23,7 +23,7 @@ export interface Unanswered extends Omit<Outage, 'is'> {
   suitable?: string[];
 }
 
-/** The outages must be of one kind. */
+/** Returns the common cause of these outages, which must be of one kind. */
 export function causeOf(unanswered: readonly Unanswered[], situation: Situation): RequestsCause {
   const { is } = unanswered[0]!;
   const isScaledAway = ({ service }: Unanswered): boolean => situation.serviceWithId(service.id)?.desired === 0;
@@ -73,7 +73,7 @@ export function lostNodeOf(task: TaskRecord, situation: Situation): LostNode | u
   return since && !isAfter(since, earliest([task.exited, task.ended]) ?? since) ? { ...node, since } : undefined;
 }
 
-/** The only manager of a swarm is not absent without its cable, but no request reaches it. */
+/** Returns the task's host if it is disconnected. A sole manager does not count as absent then, but is unreachable. */
 function unplugged({ node: name }: TaskRecord, { history, machineNamed }: Situation): LostNode | undefined {
   const since = history.nodes.machines.get(name ?? '')?.conditions.cable;
   return name && since ? { name, machine: machineNamed(name), outage: 'cable', since } : undefined;

@@ -1,4 +1,4 @@
-/** Finds why the visitors' writes are accepted and not counted: the worker that takes them from the queue has stopped or hangs. */
+/** Finds why writes (such as votes) are accepted but not counted: the queue's worker service has stopped or hangs. */
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
 import type { RequestsCause, RequestsSurprise } from '../../../protocol/surprise.ts';
 import type { EventRef } from '../../facts/history/event-ref.ts';
@@ -35,7 +35,7 @@ function hasStopped(service: Workload, situation: Situation): Stoppage | null {
   return outage && { cause: causeOf([{ ...outage, service }], situation), since: outage.since };
 }
 
-/** No packet tells a program that the host at the other end of its connection has gone, so it waits for its answer for ever. */
+/** Detects a worker that waits for ever on a connection to a lost host, because no packet tells it of the loss. */
 function hangs({ from, to, lastSuccessAt, lastFailure }: ConnectionView, situation: Situation): Stoppage | null {
   const tasksOf = (id = ''): TaskRecord[] =>
     [...(situation.history.services.services.get(id)?.slots.values() ?? [])].flat();

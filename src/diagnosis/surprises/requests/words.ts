@@ -1,3 +1,4 @@
+/** Builds the caption's sentence about failing requests, such as "Voting fails, because redis.1 was on node4." */
 import { plural, t } from '@lingui/core/macro';
 import type { RequestsCause, RequestsSurprise } from '../../../protocol/surprise.ts';
 import { itemNoun, visitSubject } from '../../words/visits.ts';
@@ -13,7 +14,7 @@ export function requestsText(surprise: RequestsSurprise): string {
   return t({ message: `${effect}, ${because}.`, comment: 'A main clause, and the clause that gives its cause' });
 }
 
-/** Follows a headline that has given the cause. */
+/** Returns the effect alone, for use below a headline that has given the cause. */
 export function requestsResultText({ visits, services: names, effect, items = '', cause }: RequestsSurprise): string {
   const [services, writes] = [listOf(names), itemNoun(items)];
   if (effect === 'uncounted') return t`New ${writes} are not counted as a result.`;

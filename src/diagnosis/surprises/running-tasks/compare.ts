@@ -1,6 +1,7 @@
 /**
- * Compares the tasks that really run with those that the swarm wants. A shortage that the leader is dealing with is the story
- * itself, so three differences are left: a task that runs twice, one that dies while nobody can replace it, and a lasting shortage.
+ * Compares the tasks that really run with the desired ones, to find surprises (unexpected side effects) for the
+ * caption: a task that runs twice, one that dies while no leader can replace it, and a lasting shortage. A shortage
+ * that the leader is dealing with is no surprise.
  */
 import type { ContainerView, MachineView } from '../../../protocol/snapshot.ts';
 import type { DifferentTasksSurprise, MissingTasksSurprise, RunningTasksSurprise } from '../../../protocol/surprise.ts';
@@ -40,7 +41,7 @@ function surpriseOf(
   }));
 }
 
-/** Two copies of a store matter most, because their data now differs. */
+/** Finds old tasks that still run on a Down node beside their replacement. Those that hold data come first. */
 function runningTwice(situation: Situation): Difference[] {
   const { absent, history } = situation;
   const copies = absent.flatMap(({ id, name, node, machine }) => {
@@ -73,7 +74,7 @@ function weightOf({ id, holds }: ContainerView, { volumes = [] }: MachineView): 
   return 2 * Number(hasVolume) + Number(holds !== undefined);
 }
 
-/** The tasks that died in the fault that cost the quorum belong to its own story. */
+/** Finds the tasks that died after the quorum was lost. Those that died with it belong to the quorum's story. */
 function unreplaced({ deadTasks }: Situation, found: Found): Difference[] {
   const { standstill } = found;
   if (standstill?.severity !== 'problem') return [];
@@ -84,7 +85,7 @@ function unreplaced({ deadTasks }: Situation, found: Found): Difference[] {
   );
 }
 
-/** The count of a service in a crash loop changes with each attempt, and one without any task is an outage. */
+/** Finds lasting shortages. Crash loops are left out, and a service without any task counts as an outage. */
 function tooFew(situation: Situation, found: Found): MissingTasksSurprise[] {
   return [...found.withCode('unschedulable'), ...found.withCode('task-rejected')].flatMap(
     ({ code, subject, severity, since }) => {

@@ -1,3 +1,4 @@
+/** Builds the caption's sentence about a task that runs twice, has died unreplaced, or is missing. */
 import { t } from '@lingui/core/macro';
 import type { DifferentTasksSurprise, MissingTasksSurprise, RunningTasksSurprise } from '../../../protocol/surprise.ts';
 import { listOf } from '../../words/wording.ts';
@@ -11,7 +12,7 @@ function tooFewText({ services: [service = ''], running, desired, obstacle }: Mi
     : t`${service} runs ${running} of ${desired} tasks, because its new ones cannot be started.`;
 }
 
-/** Follows a headline that has given the cause. */
+/** Returns the shortage alone, for use below a headline that has given the cause. */
 export const shortageText = ({ services: [service = ''], running, desired }: MissingTasksSurprise): string =>
   t`${service} runs only ${running} of ${desired} tasks.`;
 

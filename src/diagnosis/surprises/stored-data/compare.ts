@@ -1,10 +1,11 @@
 /**
- * A running task started without data that the previous task of its slot held. The engine compares the two containers as
- * the new one starts, and records the difference and its reason in `container.started` (`engine/runtime/slot-data`).
+ * Detects the surprise (an unexpected side effect) that a task started without data that its predecessor held. The
+ * engine compares the two containers, and records the difference in `container.started` (`engine/runtime/slot-data`).
  *
- * Data is a server's records, the files in writable mounts, and the files that the user has written anywhere. A server's
- * own files, logs and the rows of init scripts do not count. The figures are those of the start, so they never change. The
- * surprise lasts while that container runs for a wanted task. A loss of records ranks before a loss of files.
+ * Data is a server's records, the files in writable mounts, and the files that the user has written anywhere. A
+ * server's own files, logs and the rows of init scripts do not count. The counts are those of the start, so they never
+ * change. The surprise lasts while that container runs for a wanted task. A loss of records ranks before a loss of
+ * files.
  *
  * Limits: jobs are not compared, and neither is a task whose slot is new. A key with an older value is not noticed.
  */

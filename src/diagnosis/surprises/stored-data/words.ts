@@ -1,3 +1,4 @@
+/** Builds the caption's sentence about a task that started without its predecessor's data, with the reason. */
 import { plural, t } from '@lingui/core/macro';
 import type { MissingData } from '../../../protocol/missing-data.ts';
 import type { StoredDataSurprise } from '../../../protocol/surprise.ts';

@@ -1,4 +1,4 @@
-/** The sentences about the managers that several findings or stories share. */
+/** User-facing sentences about managers and the quorum, shared by several findings and stories. */
 
 import { t } from '@lingui/core/macro';
 

@@ -1,4 +1,4 @@
-/** The sentences about links and firewalls that several findings or stories share. */
+/** User-facing sentences and commands about links and firewalls, shared by several findings and stories. */
 
 import { t } from '@lingui/core/macro';
 import type { BlockedBy } from '../../../protocol/firewall.ts';

@@ -1,4 +1,4 @@
-/** The sentences about nodes that several findings or stories share. */
+/** User-facing sentences and remedies for failed or silent nodes, shared by several findings and stories. */
 
 import { plural, t } from '@lingui/core/macro';
 import type { Finding, NodeFigures } from '../../../protocol/finding.ts';

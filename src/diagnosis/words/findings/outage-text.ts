@@ -1,4 +1,4 @@
-/** Says what has happened to a node, and how to bring it back. */
+/** Describes a node's outage (powered off, disconnected, locked and so on) to the user, and how to end it. */
 
 import { t } from '@lingui/core/macro';
 import type { NodeOutage } from '../../../protocol/finding.ts';
@@ -30,7 +30,7 @@ export function outageText(node: string, outage: NodeOutage): string {
   }
 }
 
-/** The same, after a sentence that has named the node. */
+/** Like `outageText`, for use after a sentence that has named the node. */
 export function outageReason(outage: NodeOutage): string {
   switch (outage) {
     case 'power':

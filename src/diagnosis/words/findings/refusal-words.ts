@@ -1,4 +1,4 @@
-/** The sentences about commands that several findings or stories share. */
+/** User-facing sentences about failed commands and stack files, shared by several findings. */
 
 import { t } from '@lingui/core/macro';
 

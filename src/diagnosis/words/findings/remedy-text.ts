@@ -1,4 +1,4 @@
-/** Words a remedy. Nothing reads or changes the text afterwards. */
+/** Turns a remedy (the steps that fix a finding, see `remedy.ts`) into translated sentences. */
 
 import { t } from '@lingui/core/macro';
 import { code } from '../wording.ts';

@@ -1,4 +1,7 @@
-/** A remedy is a list of steps. It stays data until it is shown, so that it can be adapted to other findings and followed by tests. */
+/**
+ * A remedy is the list of steps that fix a finding. It stays data until it is shown, so that it can be adapted to other
+ * findings and carried out by tests.
+ */
 
 import type { BlockedBy } from '../../../protocol/firewall.ts';
 
@@ -13,7 +16,7 @@ export interface Command {
   command: string;
   /** The node that is the command's last argument. It is kept apart because its name can be ambiguous. */
   node?: string;
-  /** Absent: any manager, which takes a quorum. */
+  /** The host to run it on. The default is any manager, which needs a quorum. */
   host?: string;
   when?: Precondition;
 }

@@ -1,4 +1,4 @@
-/** The sentences about services that several findings or stories share. */
+/** User-facing sentences and remedies for services and their updates, shared by several findings and stories. */
 
 import { t } from '@lingui/core/macro';
 import type { QuietEnd } from '../../../protocol/story.ts';

@@ -1,4 +1,4 @@
-/** The sentences about failing tasks that several findings or stories share. */
+/** User-facing sentences about a task that has exited, shared by several findings and stories. */
 
 import { t } from '@lingui/core/macro';
 import type { ExitFigures } from '../../../protocol/finding.ts';

@@ -1,4 +1,7 @@
-/** The shape of a finding's words. Each is a whole sentence, or empty if there is nothing to say. */
+/**
+ * The types of the text that explains a finding (a detected problem or note). Each finding's `words.ts` returns a
+ * `FindingText`, whose strings are whole sentences, or empty if there is nothing to say.
+ */
 
 import type { Finding, FindingCode, FindingOf } from '../../../protocol/finding.ts';
 import type { CaptionText, QuickFix } from '../wording.ts';
@@ -6,11 +9,14 @@ import type { Remedy } from './remedy.ts';
 
 export interface FindingWords {
   symptom: string;
-  /** The piece of code in the symptom that is marked as wrong. */
+  /** The part of the symptom, such as a mistyped option, that is highlighted as wrong. */
   misfit?: string;
-  /** One sentence on why it is so, or on what follows from it. With the symptom it makes the caption, of about 25 words. */
+  /** One sentence on its reason or its consequence. With the symptom it makes the caption, of about 25 words. */
   cause: string;
-  /** The caption's two lines, where they differ from the symptom and the cause. `recovered` is the second while nothing else is wrong. */
+  /**
+   * The caption's two lines, where they differ from the symptom and the cause. `recovered` is the second while nothing
+   * else is wrong.
+   */
   caption?: Partial<Pick<CaptionText, 'lead' | 'rest'>> & { recovered?: string };
   /** Further sentences, which the problem list has room for. */
   details?: string | false | null;
@@ -21,7 +27,7 @@ export interface FindingWords {
   remedy?: Remedy;
   /** The caption offers it as a button. */
   fix?: QuickFix;
-  /** For the failure test. `isUpdate`: its experiment updates the service. Null if the remedy is all there is. */
+  /** Returns advice for the failure test's report, or null if the remedy is all. `isUpdate`: the test ran an update. */
   prevention?(isUpdate: boolean): Prevention | null;
 }
 
@@ -34,7 +40,7 @@ export interface Prevention {
   setting: readonly string[] | null;
 }
 
-/** `cause` is the finding that this one follows from, if any. `findings` are all current ones. */
+/** Builds a finding's text. `cause` is the finding that it follows from, and `findings` are all current ones. */
 export type Words<Code extends FindingCode> = (
   finding: FindingOf<Code>,
   cause: Finding | undefined,
@@ -44,7 +50,7 @@ export type Words<Code extends FindingCode> = (
 export const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
 
-/** Reads the advice that Why shows too: a cause, any details, and a remedy. */
+/** Converts a list of sentences (a cause, any details, a remedy), as the Why tab uses it. */
 export const explanationOf = ([cause = '', ...rest]: readonly string[]): Explanation => ({
   cause,
   details: sentences(...rest.slice(0, -1)),
