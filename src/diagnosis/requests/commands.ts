@@ -1,8 +1,8 @@
-/** Tells what an exchange asked and how it went. Commands of Redis and SQL are recognised by their first word. */
+/** Classifies an exchange (a request and its answer). Redis and SQL commands are recognised by their first word. */
 import { tlsError } from '../../lib/clients/curl-tls.ts';
 import type { Exchange } from '../../protocol/request-story.ts';
 
-/** The first line of a database request holds the credentials. */
+/** Returns the request's text, without a database request's first line, which holds the credentials. */
 export const commandOf = ({ request }: Exchange): string =>
   request.replace(/^startup .*\n?/, '').replaceAll('\\"', '"');
 
@@ -11,10 +11,10 @@ export const isPush = (exchange: Exchange): boolean => /^[LR]PUSH /i.test(comman
 export const isWrite = (exchange: Exchange): boolean =>
   /(^|;\s*)(INSERT|UPDATE|DELETE|SET|INCR|POST|PUT|PATCH) /i.test(commandOf(exchange));
 
-/** It only tests whether the port is open, as `nc -z` does. */
+/** Returns true if the client only tests whether the port is open, as `nc -z` does. */
 export const isProbe = ({ request, flow }: Exchange): boolean => request === '' && flow.target.protocol === 'tcp';
 
-/** The client reads no answer after such a handshake. */
+/** Returns true if the TLS handshake fails, after which the client reads no answer. */
 export const failsHandshake = ({ handshake }: Pick<Exchange, 'handshake'>): boolean =>
   handshake !== undefined && tlsError(handshake.hello, handshake) !== null;
 

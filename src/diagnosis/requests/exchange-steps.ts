@@ -1,4 +1,8 @@
-/** Divides one exchange into all the steps that could be told of it. */
+/**
+ * Splits one exchange (a request and its answer) into steps such as lookup, load balancing, send and reply.
+ * `request-steps.ts` picks those that are animated when the user follows a request. A hop's `room` is its network
+ * stage.
+ */
 import type { Hop, PacketHeader } from '../../protocol/network-view.ts';
 import type { Exchange, Instant, Party, Place, RequestStep, StepKind } from '../../protocol/request-story.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -11,7 +15,7 @@ export type Draft = Omit<RequestStep, 'exchange' | 'explainsTunnel' | 'startMs' 
 type TimedHop = Hop & Instant;
 type Way = RequestStep['way'];
 
-/** `snapshot` is of the exchange's time, and names the tasks that a packet never reached. */
+/** Returns all steps. `snapshot` is from the exchange's time, and names the tasks that a packet never reached. */
 export function exchangeSteps(exchange: Exchange, snapshot: Snapshot): Draft[] {
   const hops: readonly TimedHop[] = exchange.flow.hops;
   const attempts = attemptsOf(hops.filter(({ way }) => way === 'out'));
@@ -29,7 +33,7 @@ export function exchangeSteps(exchange: Exchange, snapshot: Snapshot): Draft[] {
   return exchange.kind === 'request' ? [...out.flat(), back] : [back];
 }
 
-/** A client starts again with the next address of a name, or with a SYN that is balanced afresh. */
+/** Splits hops into attempts. A client retries with a name's next address, or with a SYN that is balanced anew. */
 function attemptsOf(hops: readonly TimedHop[]): TimedHop[][] {
   const attempts: TimedHop[][] = [[]];
   for (const hop of hops) {
@@ -173,7 +177,7 @@ function onOpenConnection(exchange: Exchange, hops: readonly TimedHop[]): Draft[
 
 const swapped = ({ protocol, src, dst }: PacketHeader): PacketHeader => ({ protocol, src: dst, dst: src });
 
-/** The answer takes the question's way back. */
+/** Returns the step of the answer, which takes the request's path in reverse. */
 function returnStep(exchange: Exchange, out: readonly Draft[], hops: readonly TimedHop[]): Draft {
   const { kind, caller, ended, reused, began } = exchange;
   const arrival = out.at(-1)!;

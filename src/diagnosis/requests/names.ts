@@ -1,4 +1,4 @@
-/** Short names for the things that a request passes. */
+/** Returns short display names for the containers, addresses and network stages that a request passes. */
 
 import { t } from '@lingui/core/macro';
 import type { FlowView, Hop, PacketStage } from '../../protocol/network-view.ts';

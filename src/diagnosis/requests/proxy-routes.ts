@@ -1,4 +1,4 @@
-/** Finds the requests that reach the sites behind a published port. */
+/** Lists the sites (host names and paths) that a reverse proxy serves behind a published port. */
 import type { ProxyRoute } from '../../protocol/proxy-route.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 

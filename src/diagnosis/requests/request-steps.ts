@@ -1,10 +1,13 @@
-/** Chooses and times the steps of a followed request. A mechanism is explained the first time, and a later call takes one step. */
+/**
+ * Chooses and times the steps that are animated when the user follows a request through the cluster. A mechanism such
+ * as DNS or load balancing gets its own step only the first time; a later call takes a single step.
+ */
 import type { Exchange, RequestStep, StepKind } from '../../protocol/request-story.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { failsHandshake, isAnswered, isRejected, isWrite } from './commands.ts';
 import { type Draft, exchangeSteps } from './exchange-steps.ts';
 
-/** How long a step is on screen. A story with many calls shortens them, down to `briefest`, to stay within `story`. */
+/** Milliseconds on screen for each kind of step. Calls shrink down to `briefest` to keep the total within `story`. */
 const MS = { explained: 3200, call: 2400, briefest: 1200, drop: 5000, recap: 1500, story: 42_000 } as const;
 
 type Told = Draft & { exchange: number };
@@ -37,8 +40,8 @@ const isMechanism = (kind: StepKind): boolean => kind === 'enter' || kind === 'l
 const arrivalOf = (drafts: readonly Draft[]): number => drafts.find(({ kind }) => !isMechanism(kind))?.order ?? 0;
 
 /**
- * A real server would make no calls after a failed handshake. A poll's new answer is this request's doing only if the
- * request has written to that server.
+ * Returns true if an exchange is part of the followed request. A real server makes no calls after a failed handshake,
+ * and a poll's new answer counts only if the request has written to that server.
  */
 function belongs(exchange: Exchange, all: readonly Exchange[]): boolean {
   const { kind, cause, server, began } = exchange;
@@ -48,7 +51,7 @@ function belongs(exchange: Exchange, all: readonly Exchange[]): boolean {
   return kind !== 'poll' || (isAnswered(exchange) && all.some(hasWritten));
 }
 
-/** A step that is not told becomes the first part of the next one. */
+/** Merges each step that is not shown into the next one. */
 function folded(drafts: readonly Draft[], isTold: (step: Draft) => boolean): Draft[] {
   const kept: Draft[] = [];
   let untold: Draft | null = null;

@@ -1,4 +1,7 @@
-/** Reduces the hops of a request to its route: where it entered, which task was chosen, and where it stopped. */
+/**
+ * Reduces the hops of a request to its route, for the views: where it entered, which task was chosen, and where it
+ * stopped. A hop's `room` is its network stage, such as `nat`, `ipvs` or `wire`.
+ */
 import type { Micros, ObjectRef } from '../../protocol/events.ts';
 import type { FlowView, Hop } from '../../protocol/network-view.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
@@ -6,8 +9,9 @@ import { withoutIds } from '../../protocol/task-slot.ts';
 import { addressOf, containerName } from './names.ts';
 
 /**
- * How the request finds its task: the routing mesh, a port bound to one container, a port that leads to neither (so far), a service's virtual
- * IP, or a container's own address. `none` means that it was addressed to nothing in the cluster.
+ * How the request finds its task: the routing mesh, a port bound to one container, a port that leads to neither (so
+ * far), a service's virtual IP, or a container's own address. `none` means that it was addressed to nothing in the
+ * cluster.
  */
 export type Via = 'mesh' | 'host-port' | 'port' | 'vip' | 'direct' | 'none';
 
@@ -89,7 +93,7 @@ function retryOf(snapshot: Snapshot, flow: FlowView): Route['retry'] {
   return { after: flow.hops[index]!.at - flow.openedAt, lost };
 }
 
-/** A client starts again with the next address of a name, or with a SYN that is balanced afresh. */
+/** Returns the last attempt's hops. A client retries with a name's next address, or with a newly balanced SYN. */
 function lastAttempt(hops: readonly Hop[]): Hop[] {
   const outbound = hops.filter(({ way }) => way === 'out');
   const delivered = outbound.findIndex(({ result }) => result === 'delivered');
@@ -176,7 +180,7 @@ function serviceOf(snapshot: Snapshot, flow: FlowView, task: RouteTask | null, v
   return serviceNamed(snapshot, flow);
 }
 
-/** Finds the service that a request calls by its name or an alias. Stacks share aliases, so one on the client's networks comes first. */
+/** Finds the called service by name or alias. Stacks share aliases, so one on the client's networks comes first. */
 export function serviceNamed({ services, network }: Snapshot, { origin, target }: FlowView): ServiceView | undefined {
   const wanted = target.host.toLowerCase().replace(/^tasks\./, '');
   const isWanted = (name: string): boolean => name.toLowerCase() === wanted;

@@ -1,6 +1,6 @@
 /**
- * Finds the events behind a precondition. A message is lost because a link was cut earlier, and a vote is refused because of an
- * earlier vote, but neither is the event's direct cause.
+ * Finds the indirect causes of an event, for the inspector's Why tab. A message is lost because a link was cut earlier,
+ * and a vote is refused because of an earlier vote, but neither is the event's recorded cause.
  */
 import type { EventOf, TraceEvent } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
@@ -11,7 +11,7 @@ import { eventIn, faultOf, isTemplateOf, ownCause, type Past, pastOf, taskOf } f
 type Events = readonly TraceEvent[];
 type Condition = TraceEvent | undefined;
 
-/** Whatever follows from a missed heartbeat also has the fault that silenced the node as a condition. */
+/** Returns an event's indirect causes. After a missed heartbeat, they include the fault that silenced the node. */
 export function conditionsOf(event: TraceEvent, events: Events): TraceEvent[] {
   const silence = silenceBehind(event, events);
   return [event, ...(silence ? [silence] : [])]
@@ -71,7 +71,7 @@ export function lastCut(host: string, peers: readonly string[], events: Events):
 const lastFault = (host: string | null | undefined, past: Past, matches: (fault: Fault) => boolean): Condition =>
   past.find(({ kind, data, machine }) => kind === 'input.fault' && machine === host && matches(data));
 
-/** A host that has joined again during the silence is another node. */
+/** Returns the `docker swarm leave` that silenced a node. A host that has joined again since is another node. */
 function departureBefore({ at, data: { hostname, waited } }: EventOf<'node.silent'>, past: Past): Condition {
   const last = past.find(
     (one) =>
@@ -80,7 +80,7 @@ function departureBefore({ at, data: { hostname, waited } }: EventOf<'node.silen
   return last?.kind === 'swarm.leave' ? last : undefined;
 }
 
-/** Finds the vote that went to another candidate, or the entry that the candidate lacks and the fault that made it miss it. */
+/** Explains a refused vote by the vote for another candidate, or by a missed entry and the fault behind that. */
 function refusalConditions(vote: EventOf<'raft.vote'>, past: Past, events: Events): Condition[] {
   const { voter, term, candidate, reasonCode: refusal } = vote.data;
   if (refusal?.code === 'already-voted')
@@ -100,7 +100,7 @@ function refusalConditions(vote: EventOf<'raft.vote'>, past: Past, events: Event
   ];
 }
 
-/** A task may have been created because a node was lost, but it is rejected for its spec, or for the disk of its own node. */
+/** Returns the spec change or the full disk for which a task was rejected, whatever caused its creation. */
 function rejectionCondition(event: EventOf<'task.state'>, past: Past): Condition {
   const { err, hostname } = event.data;
   if (err.includes('no space left')) return lastFault(hostname, past, ({ kind }) => kind === 'disk-full');
@@ -108,7 +108,7 @@ function rejectionCondition(event: EventOf<'task.state'>, past: Past): Condition
   return created && past.find((one) => one.id < created.id && isTemplateOf(event, one));
 }
 
-/** A task that replaces another gets the newest spec, even if no update has created it. */
+/** Returns the spec change that a replacement task picked up. It gets the newest spec even without an update. */
 function correctionBefore(event: TraceEvent, past: Past): Condition {
   const created = past.of(taskOf(event), 'task.created');
   if (created?.kind !== 'task.created' || created.data.reasonCode?.code !== 'replaces') return undefined;

@@ -1,4 +1,4 @@
-/** Reconstructs one election from its events: how each manager voted, and why. */
+/** Reconstructs one Raft election from its events, for the inspector's Why tab: how each manager voted, and why. */
 import { t } from '@lingui/core/macro';
 import { type EventOf, isKind, type TraceEvent } from '../../protocol/events.ts';
 import { majorityOf } from '../../protocol/reachability.ts';

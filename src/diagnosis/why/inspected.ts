@@ -1,4 +1,4 @@
-/** The object that Why is asked about, with the findings and the events that belong to it. */
+/** The object that is selected in the inspector's Why tab, with the findings and the events that belong to it. */
 
 import type { ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
@@ -25,7 +25,7 @@ export type Inspected =
   /** The object no longer exists, but its events may. */
   | { kind: 'gone'; ref: ObjectRef };
 
-/** Returns the findings whose "Why?" leads to this object, and for a node those that involve it. The quorum's page has all that concern the whole cluster. */
+/** Returns the findings about this object. A node also gets those that involve it, the swarm all cluster-wide ones. */
 export function findingsAbout(inspected: Inspected, findings: readonly Finding[]): Finding[] {
   if (inspected.kind === 'swarm') return findings.filter(({ subject }) => subject.kind === 'cluster');
   const refs: ObjectRef[] = inspected.kind === 'event' ? [`event:${inspected.event.id}`] : objectsOf(inspected);

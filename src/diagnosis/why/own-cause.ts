@@ -1,6 +1,6 @@
 /**
- * Corrects recorded causes. The trace records what woke a node up, which is not always why it acted: a report waits for a
- * session, several objects share a write, and a timer keeps the cause with which it was set.
+ * Corrects an event's recorded cause, for the Why tab. The trace records what woke a node up, which is not always why
+ * it acted: a report waits for a session, several objects share a write, and a timer keeps the cause that set it.
  */
 import type { EventId, EventKind, EventOf, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { FaultKind } from '../../protocol/faults.ts';
@@ -31,10 +31,10 @@ export function pastOf(effect: TraceEvent, log: readonly TraceEvent[]): Past {
 export const eventIn = (log: readonly TraceEvent[], id: EventId | undefined): Cause =>
   id ? log.findLast((event) => event.id === id) : undefined;
 
-/** Returns the input that the engine has found in an event's way. */
+/** Returns the id of the command or fault that the engine recorded as the event's obstacle. */
 export const faultOf = ({ data }: TraceEvent): EventId | undefined => ('fault' in data ? data.fault : undefined);
 
-/** Returns the event that made `effect` happen, or undefined if no single event did. `conditionsOf` then finds the fault. */
+/** Returns the event that caused `effect`, or undefined if none did alone. `conditionsOf` then finds the fault. */
 export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly TraceEvent[]): Cause {
   const past = pastOf(effect, log);
   const { machine } = effect;
@@ -134,13 +134,13 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
 }
 
 export const STOPS: readonly EventKind[] = ['machine.power-off', 'daemon.stopped', 'swarm.leave'];
-/** A timeout records the latest fault of a host, which need not be the one that began the silence. */
+/** Returns true if the recorded cause follows from the timeout's fault, which need not have begun the silence. */
 const followsFromFault = (timeout: TraceEvent, { cause }: TraceEvent): boolean => cause === faultOf(timeout);
 
 const STARTS: readonly EventKind[] = ['daemon.started', 'swarm.join', 'swarm.init'];
 const STEPS = /^(task\.created|scheduler\.decision|agent\.task|container\.(started|exited)|image\.)/;
 
-/** A step of a task on its node follows from the task's own past, or from something that was done to that node. */
+/** Corrects the cause of a task's step on its node: it is an earlier step of that task, or an event of that node. */
 function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: Past): Cause {
   const { machine } = effect;
   const task = taskOf(effect);
@@ -175,7 +175,7 @@ function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: Past): Caus
 
 const EXITS_AT_ONCE = 15_000_000;
 
-/** The reason for a task's start is not that for its program's exit, if it has run for a while or was only moved off a node. */
+/** Returns true if a container's start explains its exit: it exited soon, and was not merely moved off a node. */
 function followsFromStart(exit: TraceEvent, start: TraceEvent, past: Past): boolean {
   const created = past.of(taskOf(exit), 'task.created');
   const reason = created?.kind === 'task.created' ? created.data.reasonCode : undefined;
@@ -185,7 +185,7 @@ function followsFromStart(exit: TraceEvent, start: TraceEvent, past: Past): bool
 
 const REPAIRS: readonly FaultKind[] = ['cable-mend', 'links-mend', 'link-mend', 'link-unclog'];
 
-/** A node registers at the end of a series of retries, whose recorded cause is the fault that began them. */
+/** Finds why a node became Ready. It registers after retries, whose recorded cause is the fault that began them. */
 function causeOfReturn({ data: { hostname } }: EventOf<'node.state'>, recorded: TraceEvent, past: Past): Cause {
   const absence = past.find(({ kind, data }) => kind === 'node.state' && data.hostname === hostname);
   if (!absence || !hostname) return recorded;
@@ -201,8 +201,8 @@ function causeOfReturn({ data: { hostname } }: EventOf<'node.state'>, recorded: 
 }
 
 /**
- * An orchestrator looks at a slot when it starts on a new leader, when a delay ends or when another task changes, and may then
- * find an older reason to act.
+ * Finds why an orchestrator created or stopped a task. It looks at a slot when it starts on a new leader, when a delay
+ * ends or when another task changes, and may then find an older reason to act.
  */
 function causeOfOrder(effect: EventOf<'task.created' | 'task.desired'>, recorded: TraceEvent, past: Past): Cause {
   const given = effect.data.reasonCode;

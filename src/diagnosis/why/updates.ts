@@ -1,4 +1,4 @@
-/** Reconstructs a service's last rolling update from its events, slot by slot. */
+/** Reconstructs a service's last rolling update from its events, slot by slot, for the inspector's Why tab. */
 import { isKind, type Micros, type TraceEvent } from '../../protocol/events.ts';
 import type { TaskStateName } from '../../protocol/snapshot.ts';
 import { objectId } from '../facts/history/event-ref.ts';
@@ -16,7 +16,7 @@ export interface UpdatedSlot {
   isUnwanted?: true;
 }
 
-/** Returns the slots in the order in which the update reached them. `own` holds the service's events. */
+/** Returns the slots in the order in which the update reached them. */
 export function updateOf(own: readonly TraceEvent[]): UpdatedSlot[] {
   const start = own.findLast(isKind('service.update.started', 'service.update.rolled-back'));
   if (!start) return [];

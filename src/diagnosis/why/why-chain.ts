@@ -1,9 +1,9 @@
-/** Walks the causes of an event back to an input or to the start of the simulation. */
+/** Builds the chain of causes that the Why tab shows, from an event back to a command, a fault or the beginning. */
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
 import { conditionsOf } from './conditions.ts';
 import { ownCause } from './own-cause.ts';
 
-/** Each round of a crash loop adds about ten events. */
+/** The longest chain. Each round of a crash loop adds about ten events. */
 const LONGEST_WALK = 1000;
 
 /** Returns the chain that ends in `last`, oldest first. `find` returns null for an event that has left the `log`. */
@@ -34,15 +34,16 @@ export function withoutSmallSteps(
 }
 
 const LONG_CHAIN = 16;
-const [HEAD, TAIL] = [7, 4];
+const HEAD = 7;
+const TAIL = 4;
 
-/** A crash loop adds the same steps with every restart, so a long chain keeps only its beginning, its end and the `kept` events. */
+/** Shortens a long chain, such as that of a crash loop, to its beginning, its end and the `kept` events. */
 export function withoutMiddle(chain: readonly TraceEvent[], kept: ReadonlySet<EventId>): readonly TraceEvent[] {
   if (chain.length <= LONG_CHAIN) return chain;
   return chain.filter(({ id }, index) => index < HEAD || index >= chain.length - TAIL || kept.has(id));
 }
 
-/** Adds the scheduler's decision to a chain that includes the task's creation, even if something else (the end of a delay) started it. */
+/** Adds the scheduler's decision to a chain that has the task's creation, even if something else started the task. */
 export function withDecision(chain: readonly TraceEvent[], own: readonly TraceEvent[]): TraceEvent[] {
   const decision = own.findLast(({ kind }) => kind === 'scheduler.decision');
   const begins = chain.some(({ id, kind }) => kind === 'task.created' && own.some((event) => event.id === id));

@@ -1,4 +1,4 @@
-/** The questions that trace findings back to their causes. */
+/** Builds the inspector's Why tab's questions about findings (detected problems), and traces each to its root cause. */
 
 import { plural, t } from '@lingui/core/macro';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
@@ -31,7 +31,7 @@ export function rootsOf(findings: readonly Finding[], known: Known): TraceEvent[
   });
 }
 
-/** All cuts are one finding, whose cause is the first of them. */
+/** Returns the cut link that affects this finding. The `partition` finding only knows the first of all cuts. */
 function ownCut({ code, subject, figures }: Finding, known: Known): TraceEvent | undefined {
   const link = code === 'requests-failing' && figures.detail?.code === 'link-cut' ? figures.detail : null;
   const leader = workingQuorum(known.snapshot)?.leader;
@@ -43,7 +43,7 @@ function ownCut({ code, subject, figures }: Finding, known: Known): TraceEvent |
   return lastCut(from, [to], known.events);
 }
 
-/** A finding has one cause, which does not always explain it alone. */
+/** Returns further root causes, for the findings that their one linked cause does not fully explain. */
 function furtherRoots({ code, subject, since, figures }: Finding, known: Known): TraceEvent[] {
   const last = (matches: (event: TraceEvent) => boolean): TraceEvent[] => [known.events.findLast(matches) ?? []].flat();
   switch (code) {
@@ -83,7 +83,7 @@ const rootsOfNode = (node: string, also: readonly FindingCode[], known: Known): 
 /** Returns the roots of the findings that keep a node from being heard. */
 export const absenceOf = (node: string, known: Known): TraceEvent[] => rootsOfNode(node, [], known);
 
-/** A finding has said what is so. Its question adds only the chain of events, and findings with the same question share one. */
+/** Returns a question for each finding, answered by a chain of events. Equal questions are merged. */
 export function findingQuestions(findings: readonly Finding[], known: Known): Question[] {
   const questions = findings.flatMap((finding) => {
     const text = finding.subject.kind === 'node' ? nodeQuestion(finding) : serviceQuestion(finding);
@@ -101,7 +101,7 @@ export function adviceOf(finding: Finding | undefined, { snapshot }: Known): str
   return [sentences(symptom, cause, details), remedy];
 }
 
-/** Some of a service's tasks may have been Pending before the one that the finding names. */
+/** Returns the event at which the service's longest-Pending task first found no node. */
 function longestWait({ code, subject }: Finding, { snapshot, own }: Known): TraceEvent[] {
   if (code !== 'unschedulable') return [];
   const waiting = snapshot.tasks.filter(
@@ -113,7 +113,7 @@ function longestWait({ code, subject }: Finding, { snapshot, own }: Known): Trac
   return first ? [first] : [];
 }
 
-/** Returns null if a question about the node's state already answers it. */
+/** Returns the question for a finding about a node, or null if one about the node's state already covers it. */
 function nodeQuestion({ code, subject: { name: node }, figures }: Finding): string | null {
   switch (code) {
     case 'vxlan-blocked':

@@ -1,4 +1,4 @@
-/** Questions about the hosts' own network: several addresses, a small MTU, and subnets that overlap it. */
+/** Builds the Why tab's questions about the hosts' network: several addresses, a small MTU, overlapping subnets. */
 import { t } from '@lingui/core/macro';
 import { lanOf, subnetsOverlap, withoutPrefix } from '../../../lib/subnets.ts';
 import { isKind } from '../../../protocol/events.ts';
@@ -65,7 +65,7 @@ export function underlayQuestions(network: SwarmNetworkView, known: Known): Ques
   return [...smallMtu(network, known), ...overlap(network, known)];
 }
 
-/** The finding is about a host, and names only the first of its networks whose packets do not fit. */
+/** Explains large packets lost on this network. A host's `mtu-mismatch` finding names only one of its networks. */
 function smallMtu({ id, name: network }: SwarmNetworkView, known: Known): Question[] {
   const overlays = known.snapshot.network?.overlays.filter((one) => one.network === id) ?? [];
   const mismatches = (known.snapshot.findings ?? []).filter((one) => one.code === 'mtu-mismatch');

@@ -1,4 +1,4 @@
-/** Questions about a node, with anything abnormal first. */
+/** Builds the inspector's Why tab's questions about a node, with anything abnormal first. */
 
 import { t } from '@lingui/core/macro';
 import { type EventKind, type EventLane, isKind, type TraceEvent } from '../../../protocol/events.ts';
@@ -15,7 +15,7 @@ import { backupPuzzle, immutablePuzzle } from './puzzles.ts';
 import { asked, type Known, merged, newestOwn, problem, type Question, withChains } from './question.ts';
 import { behind, leadership, noLeader, refusedVote } from './raft.ts';
 
-/** Tasks and networks have questions of their own. */
+/** The categories of events that count for a node. Tasks and networks have questions of their own. */
 const nodeLanes: readonly EventLane[] = ['you', 'raft', 'nodes'];
 
 export function nodeQuestions(machine: MachineView, row: NodeView | undefined, known: Known): Question[] {
@@ -53,7 +53,7 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
   ]);
 }
 
-/** The start of a manager is no key event, but it overtakes the news that it had stopped. */
+/** Returns the node's latest key event. A manager's start is not one, but supersedes the event that it had stopped. */
 function latestChange(node: string, known: Known): TraceEvent | undefined {
   const latest = newestOwn(known, ({ kind }) => nodeLanes.includes(laneOf(kind)));
   if (!latest?.kind.startsWith('manager.') || latest.kind.startsWith('manager.leader')) return latest;
@@ -66,7 +66,7 @@ function latestChange(node: string, known: Known): TraceEvent | undefined {
 const KEEPS_OUT: readonly EventKind[] = [...STOPS, 'daemon.paused', 'swarm.locked', 'swarm.expired'];
 const TRIES_AGAIN: readonly EventKind[] = ['daemon.started', 'daemon.resumed', 'swarm.unlock', 'agent.session.closed'];
 
-/** The fault that silenced a node may be repaired while a later one keeps it Down. */
+/** Returns the event that keeps a node Down now. The fault that first silenced it may have been repaired. */
 function keptOutBy(node: string, known: Known): TraceEvent[] {
   // An agent also tries managers that it does not need.
   const needed = [node, workingQuorum(known.snapshot)?.leader];
@@ -80,7 +80,7 @@ function keptOutBy(node: string, known: Known): TraceEvent[] {
   return obstacle ? [obstacle] : [];
 }
 
-/** A closed port that nothing needs has no finding. */
+/** Asks about each closed port, because one that nothing needs has no finding. */
 function closedPortQuestions({ name: node, closedPorts }: MachineView, known: Known): Question[] {
   return closedPorts.flatMap(({ port, protocol }) =>
     asked(

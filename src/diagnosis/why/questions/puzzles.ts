@@ -1,4 +1,4 @@
-/** The cause and remedy of the well-known ways in which a container does not run, a config does not change or a restore stalls. */
+/** Explains well-known pitfalls in the inspector's Why tab, such as an out-of-memory kill or an immutable config. */
 import { t } from '@lingui/core/macro';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
 import { reachabilityOf } from '../../../protocol/reachability.ts';
@@ -16,7 +16,7 @@ import { advised, asked, fixable, type Known, type Question } from './question.t
 
 const isSetback = isKind('container.out-of-memory', 'container.wrong-platform', 'image.refused');
 
-/** The last sentence is the remedy. Returns no sentences for an event that is none of these puzzles. */
+/** Returns the sentences that explain an event, with the remedy last, or none if it is no known pitfall. */
 export function adviceFor(event: TraceEvent): string[] {
   const node = event.machine ?? '';
   switch (event.kind) {

@@ -1,4 +1,4 @@
-/** A question about an object, with the events and figures that answer it. */
+/** A question in the Why tab, such as "Why is node2 Down?", and its builders. The answer is a chain of events. */
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isKeyEvent } from '../../facts/key-events.ts';
@@ -18,14 +18,14 @@ export interface Question {
   isProblem?: boolean;
 }
 
-/** The material for answers: all remembered events, and those about the object. Both are oldest first. */
+/** The data for answers: all retained events, and in `own` those about the selected object. Both are oldest first. */
 export interface Known {
   snapshot: Snapshot;
   events: readonly TraceEvent[];
   own: readonly TraceEvent[];
 }
 
-/** Returns the question if there is an event that answers it. */
+/** Returns a list with the question, or an empty one if no event answers it. */
 export function asked(
   { events }: Pick<Known, 'events'>,
   question: string,
@@ -38,11 +38,11 @@ export function asked(
 export const problem = (...args: Parameters<typeof asked>): Question[] =>
   asked(...args).map((question) => ({ ...question, isProblem: true }));
 
-/** Like `asked`, for advice: a list of sentences of which the last is the remedy. */
+/** Like `askQuestion`, but the last of the sentences is the remedy. */
 export const advised: typeof asked = (known, question, event, ...advice) =>
   asked(known, question, event, ...advice.slice(0, -1)).map((one) => ({ ...one, remedy: advice.at(-1) }));
 
-/** Like `problem`, for advice. */
+/** Like `askWithAdvice`, and marks the question as a problem. */
 export const fixable: typeof asked = (...args) => advised(...args).map((one) => ({ ...one, isProblem: true }));
 
 /** Returns the object's newest key event that matches. */
@@ -55,7 +55,7 @@ export const newestOwn = (
 export const withChains = (questions: readonly Question[], ...ends: TraceEvent[]): Question[] =>
   questions.map((one) => ({ ...one, also: [...one.also, ...ends] }));
 
-/** Equal questions share one answer, in the place of the first. */
+/** Merges questions with the same text, at the position of the first. */
 export function merged(questions: readonly Question[]): Question[] {
   const byText = new Map<string, Question>();
   for (const next of questions) {

@@ -1,4 +1,4 @@
-/** Lists the questions that can be answered about the selected object, the most pressing first. */
+/** Lists the questions that the inspector's Why tab can answer about the selected object, the most pressing first. */
 
 import { t } from '@lingui/core/macro';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
@@ -52,7 +52,7 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
   }
 }
 
-/** Explains a request that failed, or hangs for a known reason. Returns null for others, or if its events have left the log. */
+/** Explains a request that failed or hangs for a known reason. Returns null otherwise, or if its events are gone. */
 export function requestQuestion({ id }: Pick<FlowView, 'id'>, known: Omit<Known, 'own'>): Question | null {
   const event = known.events.findLast(({ kind, data }) => kind === 'packet.failed' && data.flow === id);
   const [failed] = event ? advised(known, t`Why did this request fail?`, event, ...adviceFor(event)) : [];
@@ -63,7 +63,7 @@ export function requestQuestion({ id }: Pick<FlowView, 'id'>, known: Omit<Known,
   return drop ? (advised(known, t`Why is there no answer?`, drop, ...adviceFor(drop))[0] ?? null) : null;
 }
 
-/** Finds what has left the dialled service without a running task. */
+/** Returns the event that left the called service without a running task. */
 function emptiedTarget({ id, kind, data }: TraceEvent, known: Omit<Known, 'own'>): TraceEvent[] {
   if (kind !== 'packet.failed' || (data.why !== 'no backend' && data.why !== 'port not published')) return [];
   const { services, network } = known.snapshot;

@@ -1,4 +1,4 @@
-/** Questions about leadership, votes and replication. */
+/** Builds the inspector's Why tab's questions about Raft: leadership, votes and log replication. */
 
 import { t } from '@lingui/core/macro';
 import { type EventOf, isKind, type TraceEvent } from '../../../protocol/events.ts';

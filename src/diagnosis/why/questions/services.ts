@@ -1,4 +1,4 @@
-/** Questions about a service, with those about its findings first. */
+/** Builds the Why tab's questions about a service, with those about its findings (detected problems) first. */
 
 import { t } from '@lingui/core/macro';
 import { type EventId, isKind, type TraceEvent } from '../../../protocol/events.ts';

@@ -1,4 +1,4 @@
-/** Questions about a task. */
+/** Builds the Why tab's questions about a task: why it is on its node, waits, failed or replaced another. */
 
 import { t } from '@lingui/core/macro';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
@@ -66,7 +66,7 @@ const placementQuestion = (task: string, node: string): string => t`Why is ${tas
 
 const OWN_ENDS: readonly TaskView['state'][] = ['failed', 'rejected', 'complete'];
 
-/** Explains whichever came first: the task's own end, or the order to stop it. A returning node reports its old tasks as Failed. */
+/** Explains the earlier of the task's end and the order to stop it. A returning node reports old tasks as Failed. */
 function endQuestion(row: TaskView, task: string, latest: TraceEvent | undefined, known: Known): Question[] {
   const first = known.own.find(
     ({ kind, data, objects }) =>
