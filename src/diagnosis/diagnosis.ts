@@ -1,7 +1,8 @@
 /**
- * Says what is so in a cluster and what has happened, for the simulator, `watch` and the library alike. It takes the events and a
- * snapshot, and reads no clock. What it remembers beyond the history only keeps the identity of results that have not changed.
- * A simulation is diagnosed in the worker, because only the worker can slow time at the exact event.
+ * The entry point of the diagnosis, used by the simulator, `watch` and the library. From the events and a snapshot it
+ * derives the findings (current problems and notes), the story (the change in progress, as a sequence of steps) and the
+ * surprises (unexpected side effects). It reads no clock, and caches results only to keep unchanged ones identical. A
+ * simulation is diagnosed in the worker, because only the worker can slow time at the exact event.
  */
 
 import { keep, keepRows } from '../lib/keep-rows.ts';
@@ -27,7 +28,7 @@ export interface Verdict extends Told, Pick<Snapshot, 'earlyCalls' | 'lastAction
   findings: readonly Finding[];
 }
 
-/** Access to a simulation's past requests and events. A watched swarm has none. */
+/** Access to a simulation's past requests and events. A watched (real) swarm has none. */
 export interface Recording {
   countRequests: RequestCounter;
   /** The events that are still in the trace, oldest first. */
@@ -37,15 +38,15 @@ export interface Recording {
 export class Diagnosis {
   readonly history = new History();
   readonly #swarms = new Swarms();
-  /** The history of the shown swarm alone, once a second swarm has disturbed `history`. */
-  #own: { swarm: SwarmId; history: History } | null = null;
+  /** A second history with only the displayed swarm's events, used once another swarm has mixed into `history`. */
+  #shownOnly: { swarm: SwarmId; history: History } | null = null;
   readonly #tasks = new TaskIndex();
-  readonly #selections = new Selections();
+  readonly #caches = new Selections();
   readonly #recording: Recording | undefined;
-  #verdict: Verdict = { findings: [], story: null, pacing: null };
+  #result: Verdict = { findings: [], story: null, pacing: null };
   #snapshot: Snapshot | null = null;
-  /** A watched swarm has findings that no event announces. They began when they were first seen. */
-  #seen = new Map<string, EventRef>();
+  /** When each finding was first seen, by id. On a watched swarm, some findings have no event to date them. */
+  #firstSeen = new Map<string, EventRef>();
 
   constructor(recording?: Recording) {
     this.#recording = recording;
@@ -55,27 +56,27 @@ export class Diagnosis {
   note(event: TraceEvent): void {
     this.#swarms.note(event);
     this.history.note(event);
-    this.#noteOwn(event);
+    this.#noteForShown(event);
     this.#snapshot = null;
   }
 
-  /** The snapshot must be of the moment of the last event that was noted, or later. */
+  /** Diagnoses a snapshot, which must not be older than the last event passed to `note`. */
   of(snapshot: Snapshot): Verdict {
-    if (snapshot === this.#snapshot) return this.#verdict;
+    if (snapshot === this.#snapshot) return this.#result;
     const history = this.#historyFor(snapshot);
     const corrected = withoutFormerManagers(snapshot, history);
     this.#tasks.follow(corrected.tasks);
-    const situation = new Situation(corrected, history, this.#tasks, this.#selections);
-    const seen = this.#seen;
+    const situation = new Situation(corrected, history, this.#tasks, this.#caches);
+    const seen = this.#firstSeen;
     const found = runRules(situation, (id) =>
       situation.isWatched ? (seen.get(id) ?? { id: 0, at: snapshot.now }) : { id: 0, at: history.first.at },
     );
-    this.#seen = new Map(found.all.map(({ id, since }) => [id, since]));
+    this.#firstSeen = new Map(found.all.map(({ id, since }) => [id, since]));
     const findings = ranked(found, snapshot.now).map((entry) => findingOf(entry, situation));
     const { story, pacing } = tell(situation, found, this.#recording?.countRequests);
     const earlyCalls = (snapshot.network?.connections ?? []).flatMap((one) => earlyCallOf(one, situation) ?? []);
-    const known = this.#verdict;
-    this.#verdict = {
+    const known = this.#result;
+    this.#result = {
       findings: keepRows(known.findings, findings, ({ id }) => id),
       earlyCalls: keepRows(known.earlyCalls ?? [], earlyCalls, ({ connection }) => connection),
       surprises: keepRows(known.surprises ?? [], surprisesOf(situation, found), ({ id }) => id),
@@ -84,29 +85,27 @@ export class Diagnosis {
       lastAction: history.actions.after(history.quietUpTo),
     };
     this.#snapshot = snapshot;
-    return this.#verdict;
+    return this.#result;
   }
 
-  /** While several swarms run, the finding about that needs the events of all. */
+  /** Picks the history to diagnose with. While several swarms run, the `several-swarms` rule needs all events. */
   #historyFor(snapshot: Snapshot): History {
     const swarm = this.#shownSwarm(snapshot);
     if (!this.#recording || swarm === undefined || !this.#swarms.hadRival(swarm)) return this.history;
-    if (
-      severalSwarms.find(new Situation(snapshot, this.history, this.#tasks, this.#selections), new Found()).length > 0
-    )
+    if (severalSwarms.find(new Situation(snapshot, this.history, this.#tasks, this.#caches), new Found()).length > 0)
       return this.history;
-    if (this.#own?.swarm === swarm) return this.#own.history;
+    if (this.#shownOnly?.swarm === swarm) return this.#shownOnly.history;
     const history = new History();
     history.quietUpTo = this.history.quietUpTo;
-    this.#own = { swarm, history };
+    this.#shownOnly = { swarm, history };
     for (const event of this.#recording.events()) {
       if (history.lastId === 0 && event.id > 1) history.adopt(snapshot.tasks, event);
-      this.#noteOwn(event);
+      this.#noteForShown(event);
     }
     return history;
   }
 
-  /** While no manager runs, it is the swarm of the one that ran last. */
+  /** Returns the swarm that the snapshot shows. While no manager runs, that is the swarm of the last one that ran. */
   #shownSwarm({ quorum, machines }: Snapshot): SwarmId | undefined {
     const runs = ({ machine, raftId }: QuorumView['members'][number]): boolean =>
       machines.some(({ name, raft }) => name === machine && raft?.raftId === raftId);
@@ -117,9 +116,9 @@ export class Diagnosis {
     return last && this.#swarms.of(last.name);
   }
 
-  #noteOwn(event: TraceEvent): void {
-    if (!this.#own) return;
-    const { swarm, history } = this.#own;
+  #noteForShown(event: TraceEvent): void {
+    if (!this.#shownOnly) return;
+    const { swarm, history } = this.#shownOnly;
     if (this.#swarms.isOfRival(event, swarm)) history.noteOfRival(event);
     else history.note(event);
   }

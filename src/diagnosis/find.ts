@@ -1,4 +1,4 @@
-/** Runs the rules on a situation, links each finding to its cause, and puts the findings in order of importance. */
+/** Runs all rules on a situation (a snapshot with its history), links each finding to its cause, and ranks them. */
 import type { Micros } from '../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../protocol/finding.ts';
 import { type EventRef, isAfter, refOf, SECOND } from './facts/history/event-ref.ts';
@@ -9,7 +9,7 @@ import { type Entry, Found, isEntry, type Report, type Rule } from './findings/r
 import { RULES } from './findings/rules.ts';
 import { HARMS } from './findings/traits.ts';
 
-/** `firstSeen` supplies the beginning of a finding, by id, where the history does not. */
+/** Runs the rules in order. `firstSeen` returns the start of a finding, by id, if the history does not know it. */
 export function runRules(situation: Situation, firstSeen: (id: string) => EventRef): Found {
   const found = new Found();
   for (const [code, rule] of Object.entries<Rule<FindingCode>>(RULES)) {
@@ -45,22 +45,22 @@ function entryOf(code: FindingCode, report: Report, firstSeen: (id: string) => E
 
 const WEIGHT: Record<Severity, number> = { problem: 2, progress: 1, note: 0 };
 
-/** A fleeting finding about a failing service counts once it is this old. */
+/** A transient finding about a service whose tasks keep failing affects the ranking once it is this old. */
 const LASTING_FROM = 20 * SECOND;
 
-/** The worst harm that these findings do now, as an index of `HARMS`. */
+/** Returns the worst harm that these findings do now, as an index into `HARMS`. */
 export function harmOf(entries: readonly Entry[], now: Micros): number {
   const counts = ({ traits, cause, since, severity }: Entry): boolean =>
     !isEntry(cause) ||
     (severity === 'problem' &&
       (!traits.isFleeting || cause.traits.failure !== 'repeating' || now - since.at >= LASTING_FROM));
-  // A service's own calls that fail for no known reason come and go with its tasks, whose trouble is told first.
+  // Unexplained failures of a service's outgoing calls come and go with its tasks, so the tasks' problem ranks first.
   const levelOf = ({ code, cause, figures, traits }: Entry): number =>
     HARMS.indexOf(code === 'requests-failing' && !cause && figures.from ? 'latent' : traits.harm);
   return entries.filter(counts).reduce((worst, entry) => Math.max(worst, levelOf(entry)), 0);
 }
 
-/** Each root cause is followed by its effects. The root with the worst severity comes first, then the most harmful, then the newest. */
+/** Sorts the root causes by severity, then by harm, then newest first. Each is followed by its effects. */
 export function ranked({ all }: Found, now: Micros): Entry[] {
   const isCounted = (entry: Entry): boolean =>
     !isBetweenAttempts(entry, all) && (!isEntry(entry.cause) || isCounted(entry.cause));
@@ -85,7 +85,7 @@ export function rootOf(entry: Entry): Entry {
   return isEntry(entry.cause) ? rootOf(entry.cause) : entry;
 }
 
-/** A watched swarm knows no commands, so there a finding is new for this long. */
+/** A watched (real) swarm knows no commands, so there a finding is new for this long. */
 const NEW_FOR = 15 * SECOND;
 
 function isNew({ since }: Entry, { history, isWatched, now }: Situation): boolean {
@@ -97,6 +97,7 @@ function isUndated(entry: Entry, { history, isWatched }: Situation): boolean {
   return entry.isUndated === true || (!isWatched && entry.since.id === 0 && entry.since.at === history.first.at);
 }
 
+/** Converts an internal entry to the public `Finding` of a snapshot. */
 export function findingOf(entry: Entry, situation: Situation): Finding {
   const { id, code, severity, subject, since, cause, event, figures } = entry;
   return {

@@ -1,4 +1,4 @@
-/** Turns the findings of successive moments into spans of time, for the simulator and `watch` alike. */
+/** Records when the cluster had outages, as spans for the timeline. The simulator and `watch` feed it findings. */
 import type { Micros } from '../protocol/events.ts';
 import type { Finding } from '../protocol/finding.ts';
 import { NO_OUTAGES, type OutageKind, type OutageSpan } from '../protocol/outage-span.ts';
@@ -19,7 +19,7 @@ export class OutageLog {
   #view: readonly OutageSpan[] | null = NO_OUTAGES;
   #notedAt: Micros;
   #findings: readonly Finding[] | null = null;
-  /** The findings that were outages at the last moment. */
+  /** The ids of the findings that were outages at the previous call of `note`. */
   #ids = new Set<string>();
   /** Since when a sole manager has been seen electing itself. */
   #electingSince: Micros | null = null;
@@ -32,7 +32,7 @@ export class OutageLog {
     return this.#notedAt;
   }
 
-  /** In the order in which they were found; the same object while none has changed. */
+  /** The spans in the order in which they were found. It is the same array until one changes. */
   get spans(): readonly OutageSpan[] {
     return (this.#view ??= this.#spans.map(({ names, ...span }) => ({
       ...span,
@@ -41,15 +41,16 @@ export class OutageLog {
     })));
   }
 
-  /** `blindFrom` is given if outages may have come and gone unseen since then. */
+  /** Records the findings at `now`. Pass `unobservedSince` if outages may have gone unseen since that time. */
   note(now: Micros, findings: readonly Finding[], blindFrom?: Micros): void {
     if (blindFrom !== undefined) this.#add('unknown', blindFrom, blindFrom).to = now;
     if (findings !== this.#findings || this.#electingSince !== null) this.#follow(now, findings, blindFrom ?? now);
-    [this.#notedAt, this.#findings] = [now, findings];
+    this.#notedAt = now;
+    this.#findings = findings;
     if (this.#spans.length > MOST_SPANS) this.#forgetOldest();
   }
 
-  /** Returns the log of a branch that begins at `at`. Whatever began at that very moment may have come after the fork. */
+  /** Returns the log for a branch that forks at `at`. Anything that began at exactly that time is left out. */
   until(at: Micros): OutageLog {
     const log = new OutageLog(at);
     log.#view = null;
@@ -73,8 +74,9 @@ export class OutageLog {
     const open = new Map(this.#spans.filter(({ to }) => to === null).map((span) => [span.kind, span]));
     const lasting = new Set<OutageKind>();
     for (const finding of outages.toSorted((a, b) => a.since - b.since)) {
-      const [kind, { subject }] = [kindOf(finding), finding];
-      // A finding can be older than its being an outage, which it was not at the last moment.
+      const kind = kindOf(finding);
+      const { subject } = finding;
+      // A finding may have existed before it became an outage, so the span starts no earlier than the previous call.
       const since = Math.min(now, Math.max(finding.since, this.#notedAt));
       const span = open.get(kind) ?? this.#add(kind, since, now);
       open.set(kind, span);
@@ -90,7 +92,7 @@ export class OutageLog {
     }
   }
 
-  /** Tasks that are missing without a cause are new ones, which have yet to start. */
+  /** Returns true if the finding is an outage. Missing tasks without a cause are none: they have yet to start. */
   #isOutage(finding: Finding): boolean {
     const { id, code, severity, cause } = finding;
     if (isStillDown(finding)) return true;
@@ -105,7 +107,7 @@ export class OutageLog {
     return span;
   }
 
-  /** The time of the forgotten spans must not look healthy. */
+  /** Merges the oldest spans into one of kind `unknown`, so that their time does not look healthy. */
   #forgetOldest(): void {
     const gone = this.#spans.filter(({ to }) => to !== null).slice(0, this.#spans.length - (MOST_SPANS * 3) / 4);
     const from = Math.min(...gone.map((span) => span.from));

@@ -1,6 +1,9 @@
 /**
- * Of all stories that are open, picks the one to tell: a moving one, the latest action first, or else a recap that
- * still holds. The stories that overlap it become its parts. In a crowded cluster, two stories whose tasks keep waiting for a node can take turns. Opening a port or
+ * Runs the story detectors and selects the story for the caption. A story is one change of the cluster, such as a
+ * rolling update, shown step by step and then summed up in a recap. A story in progress wins, the latest action first;
+ * otherwise the latest recap that is still true does. Overlapping stories become its parts.
+ *
+ * Limits: in a crowded cluster, two stories whose tasks keep waiting for a node can take turns. Opening a port or
  * restoring a link's quality begins no story. A deployment, a loss or a drain gets no recap if a slot needs more than
  * six tasks before one runs, and neither does an update whose tasks start only after Docker has completed it.
  */
@@ -35,7 +38,7 @@ import {
 } from './stories/telling.ts';
 import { updateStories } from './stories/update/story.ts';
 
-/** Between stories of the same action or the same end, the earlier kind wins. */
+/** The order breaks ties between stories with the same action or the same end time. */
 const TELLERS: readonly Teller[] = [
   quorumStories,
   leaderStories,
@@ -52,7 +55,7 @@ const TELLERS: readonly Teller[] = [
 
 /** A recap is shown for this long before an older problem takes the caption back. */
 const OUTRANKS_PROBLEMS_FOR = 10 * SECOND;
-/** A watched swarm knows no commands that would overtake a recap, so there it expires. */
+/** A recap expires after this time on a watched (real) swarm, where no command is seen that would dismiss it. */
 const WATCHED_RECAP = 15 * SECOND;
 
 export type RequestCounter = (from: EventId, to: EventId) => RequestCount | null;
@@ -66,7 +69,8 @@ export interface Told {
 }
 
 export function tell(situation: Situation, found: Found, countRequests?: RequestCounter): Told {
-  // With two swarms, the events of one would be read against the state of the other. During a hold, no story goes on by itself.
+  // With two swarms, the events of one would be read against the state of the other. While the user holds the Raft
+  // messages, no story advances.
   if (situation.snapshot.stale || found.get(CLUSTER.id, 'several-swarms', 'raft-held'))
     return { story: null, pacing: null };
   const stories = TELLERS.flatMap((teller) => teller(situation, found));
@@ -111,7 +115,7 @@ function holds(
   // Only the quorum's own recap is true of a swarm that cannot react.
   if (story.outcome.is === 'quorum') return true;
   if (found.standstill || (story.outcome.is === 'nodes' && disconnectedManager(reach))) return false;
-  // The failed requests of any part are told below the recap.
+  // The failed requests of any part are shown below the recap.
   const own = [
     ...findingsOf([story], found),
     ...findingsOf(group, found).filter(({ traits }) => traits.harm === 'requests'),
@@ -133,7 +137,7 @@ function holds(
   );
 }
 
-/** Their own findings, their causes, and all effects of those. */
+/** Returns the findings of these stories, their causes, and all effects of those. */
 function findingsOf(stories: readonly Telling[], found: Found): Entry[] {
   const own = new Set(
     stories.flatMap((story) => [...story.findings, hasEnded(story) ? story.stuck?.finding : undefined]),
@@ -161,7 +165,7 @@ function viewOf(
   };
 }
 
-/** A leader that was out of contact can give up on nodes to which nothing has happened. */
+/** Adds the working nodes that lost their tasks because a leader that was out of contact marked them Down. */
 function withInterrupted(story: Outline & Ended, { history, nodeWithId }: Situation): Outline & Ended {
   const { outcome, action } = story;
   if (outcome.is !== 'nodes') return story;
