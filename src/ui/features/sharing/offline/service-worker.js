@@ -1,6 +1,6 @@
 /**
  * Serves the page offline. Each release is fetched whole into a cache of its own, and takes over when a tab asks for it. Other tabs still
- * run the old release then, so its cache stays until they are gone. The build fills in the two placeholders (`vite.config.ts`),
+ * run the old release then, so its cache stays until they are gone. The build fills in the two placeholders (`tooling/plugins/offline.ts`),
  * and adds the manual and the lessons' pages (`side-folders.mjs`).
  */
 const version = 'VERSION';
