@@ -1,5 +1,5 @@
 // Browser tests: real Chromium on the built page, served as static files. Virtual time is advanced, never slept for.
-// A test with `@journey` in its title runs in `npm test`, one with `@long` in `test:long`, and any other in `test:rest`.
+// A tag at the end of a title names the test's tier: `@medium` or `@long`. Any other test is slow (see docs/testing.md).
 import { defineConfig } from '@playwright/test';
 import { workers } from './src/tooling/testing/workers.mjs';
 

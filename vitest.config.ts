@@ -4,6 +4,7 @@ import { supportedV8Flags } from './src/testing/v8-flags.ts';
 import { englishMacros } from './src/tooling/english-macros.mjs';
 import { constantImports } from './src/tooling/testing/constant-imports.mjs';
 import { projects } from './src/tooling/testing/projects.mjs';
+import { TAGS } from './src/tooling/testing/tiers.mjs';
 import { workers } from './src/tooling/testing/workers.mjs';
 
 export default defineConfig({
@@ -17,7 +18,7 @@ export default defineConfig({
       reporter: ['text-summary', 'html'],
       reportsDirectory: '.cache/coverage',
     },
-    tags: [{ name: 'long', description: 'Runs only in `npm run test:long`.', timeout: 600_000 }],
+    tags: TAGS,
     // Keeps transformed files for the other projects and for later runs.
     experimental: { fsModuleCache: true },
     css: { include: [/tokens\.css/] },

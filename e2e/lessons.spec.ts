@@ -6,7 +6,7 @@ import { test } from './support/swarm-page.ts';
 
 const SCALE = 'Run on node1: docker service scale -d web=5';
 
-test('a lesson sets the scene, asks, checks goals and gives hints @journey', async ({ swarm }) => {
+test('a lesson sets the scene, asks, checks goals and gives hints @medium', async ({ swarm }) => {
   const { page } = swarm;
   const lesson = new LessonColumn(swarm);
   const spotlight = page.locator('[data-spotlight]');

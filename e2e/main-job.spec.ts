@@ -59,7 +59,7 @@ test('one click on "Kill the leader" reaches a recap at a readable pace, and a c
   await terminal.expectText(/node1 +Down +Active +Unreachable/);
 });
 
-test('a typed service survives the loss of the leader, and the node comes back by a click @journey', async ({
+test('a typed service survives the loss of the leader, and the node comes back by a click @medium', async ({
   swarm,
 }) => {
   const { page, caption } = swarm;

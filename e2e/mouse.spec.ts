@@ -28,7 +28,7 @@ async function centreOf(element: Locator): Promise<Point> {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-test('two services on an overlay, a broken version, a rollback and a partition, by mouse alone @journey', async ({
+test('two services on an overlay, a broken version, a rollback and a partition, by mouse alone @medium', async ({
   swarm,
 }) => {
   const { page } = swarm;

@@ -63,7 +63,7 @@ test('ten nodes with forty tasks fit the smallest laptop while their leader is r
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
 });
 
-test('killing the leader shows timers, votes, the new leader and the replaced tasks @journey', async ({ swarm }) => {
+test('killing the leader shows timers, votes, the new leader and the replaced tasks @medium', async ({ swarm }) => {
   await swarm.open();
   await expect(swarm.raftTitle).toHaveText('Raft: 3 of 3 managers, quorum 2, term 2');
   const lost = (await swarm.tasksShown()).node1!.map((tile) => tile.split(',')[0]!);

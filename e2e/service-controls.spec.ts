@@ -36,7 +36,7 @@ test('buttons work in quick succession, while paused, and keep a half-typed line
   await expect(swarm.hostButton).toContainText('node4');
 });
 
-test('a dead node shows in the replica count and in failed requests until the swarm recovers @journey', async ({
+test('a dead node shows in the replica count and in failed requests until the swarm recovers @medium', async ({
   swarm,
 }) => {
   const { page } = swarm;

@@ -87,7 +87,7 @@ test('the past can be replayed up to the present and beyond @long', async ({ swa
   expect(await branches(swarm)).toHaveLength(1);
 });
 
-test('acting in the past begins a branch, and the other one is kept @journey', async ({ swarm }) => {
+test('acting in the past begins a branch, and the other one is kept @medium', async ({ swarm }) => {
   const { page } = swarm;
   const off = await loseLeader(swarm);
   const newest = (await swarm.snapshot()).now;

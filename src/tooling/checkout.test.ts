@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A checkout works on other machines: with their Node.js, their line endings, and the README's commands as printed. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** When the packages are installed again: with the real npm, in a project whose packages are local files. */
 import { execSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

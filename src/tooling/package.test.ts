@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The package as another project sees it, with one line of HTML in place of the built page. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,22 +1,34 @@
 // `npm test`, with `--rest` `npm run test:rest`, and with `--long` `npm run test:long`. Each test belongs to one of the
 // three (see docs/testing.md). The last line is `N passed, N failed` over all steps.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { lookForChromium } from './chromium.mjs';
-import { ensurePackages } from './ensure.mjs';
-import { allBut, JOURNEY, journeyFiles, SLOW_UNITS } from './testing/selection.mjs';
+import { ensurePackages, root } from './ensure.mjs';
 import { SHARDS } from './testing/shards.mjs';
 import { browserTests, otherBrowsers, step, unitTests } from './testing/steps.mjs';
+import { FILTERS } from './testing/tiers.mjs';
 import { workers } from './testing/workers.mjs';
 
 /** @typedef {import('./testing/steps.mjs').Tally} Tally */
 
-const USAGE = `usage: npm test                         for every commit
-       npm run test:rest                what CI runs after that
-       npm run test:long -- [SHARD...]  ${Object.keys(SHARDS).join(', ')}
-       npm run unit -- FILE             single unit tests
-       npm run e2e -- FILE              single browser tests`;
+const USAGE = `usage: npm run test:fast             the fast tests, while you work
+       npm test                      the checks, and the fast and medium tests, for every commit
+       npm run test:rest             the slow tests, which CI runs after that
+       npm run test:long [SHARD...]  the long tests: ${Object.keys(SHARDS).join(', ')}
+       npx vitest run FILE           single unit tests
+       npx playwright test FILE      single browser tests`;
 
 /** The journeys need only the English page, and `dist` is always a whole site. */
 const JOURNEY_SITE = 'node_modules/.cache/swarmscope-journeys';
+
+/**
+ * The journeys are the medium browser tests. Playwright would compile every spec file just to read its tags.
+ * @type {() => string[]}
+ */
+const journeyFiles = () =>
+  readdirSync(join(root, 'e2e'))
+    .map((name) => `e2e/${name}`)
+    .filter((file) => file.endsWith('.spec.ts') && readFileSync(join(root, file), 'utf8').includes('@medium'));
 
 /** The longest come first. */
 const CHECKS = {
@@ -61,16 +73,18 @@ async function quick() {
     for (const [title, command] of waiting) tallies.push(await step(title, command, { env }));
   };
   await Promise.all(Array.from({ length: workers }, work));
-  tallies.push(await unitTests('unit tests', ['--tagsFilter=!long', ...allBut(SLOW_UNITS)]));
+  tallies.push(await unitTests('unit tests', FILTERS.upToMedium.unit));
   tallies.push(
-    await inChromium('journeys', ['--grep', JOURNEY, ...journeyFiles()], { env: { SWARMSCOPE_BUILD: JOURNEY_SITE } }),
+    await inChromium('journeys', [...FILTERS.upToMedium.browser, ...journeyFiles()], {
+      env: { SWARMSCOPE_BUILD: JOURNEY_SITE },
+    }),
   );
 }
 
 async function rest() {
   tallies.push(await buildSite());
-  tallies.push(await unitTests('slower unit tests', ['--tagsFilter=!long', ...SLOW_UNITS]));
-  tallies.push(await inChromium('browser tests', ['--grep-invert', `${JOURNEY}|@long`], {}));
+  tallies.push(await unitTests('slow unit tests', FILTERS.slow.unit));
+  tallies.push(await inChromium('browser tests', FILTERS.slow.browser, {}));
   tallies.push(await otherBrowsers());
 }
 
@@ -79,8 +93,8 @@ async function long(names) {
   const shards = Object.entries(SHARDS).filter(([name]) => names.length === 0 || names.includes(name));
   if (shards.some(([, { runner }]) => runner === 'browser')) tallies.push(await buildSite());
   for (const [name, { runner, args }] of shards) {
-    const [run, filter] = runner === 'browser' ? [inChromium, '--grep=@long'] : [unitTests, '--tagsFilter=long'];
-    tallies.push(await run(name, [filter, ...args], { isVerbose: true }));
+    const run = runner === 'browser' ? inChromium : unitTests;
+    tallies.push(await run(name, [...FILTERS.long[runner], ...args], { isVerbose: true }));
   }
 }
 

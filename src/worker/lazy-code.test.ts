@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test, vi } from 'vitest';
 import { hostTools } from '../cli/host/host-tools.ts';
 import { netTools } from '../cli/net/net-tools.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, expect, test, vi } from 'vitest';
 
 vi.mock('./worker-session.ts', () => Promise.reject(new Error('offline')));

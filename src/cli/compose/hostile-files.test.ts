@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Damaged, malicious and huge files. The loader must return a result for any input and never throw. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

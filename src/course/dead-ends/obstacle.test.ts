@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the notice for a small lesson's cluster, after each kind of damage. */
 import { expect, test } from 'vitest';
 import { WatchedLesson } from '../../testing/lessons/watched-lesson.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { readCatalog } from '../../content/locales/catalog.ts';
 import { courseFiles } from '../../testing/lessons/course-files.ts';

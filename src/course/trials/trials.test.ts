@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { LessonPlayer } from '../../testing/fixtures/lesson-player.ts';
 import { courseLessons } from '../../testing/lessons/course-files.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 import { docker, joinSwarm, testSentences } from '../../testing/fixtures/ui/sentence-cases.ts';
 
 const NODE_REPLACED = ['!power-off node5', 'wait 90'];

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks the inspector's Why answers against the events of real runs. */
 
 import { describe, expect, test } from 'vitest';

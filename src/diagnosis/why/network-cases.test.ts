@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Checks that the classic network puzzles happen, and that Why gives their cause and remedy. */
 
 import { expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag medium
 import { describe, expect, it } from 'vitest';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { swarmOf } from '../../testing/fixtures/cli-user.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Why names the cause that the engine reports, where the order of events suggests another or none. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Runs many short random simulations of small clusters. The seed in a failing test's name reproduces the run. */
 import { describe, expect, test } from 'vitest';
 import { type SimulationResult, simulateRaft } from '../../testing/fixtures/raft/random-simulation.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Under random faults and commands, a snapshot built from the previous one equals one built from scratch. */
 
 import { expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests that a loop without rest costs a bounded amount of work. */
 import { describe, expect, it } from 'vitest';
 import { type HarnessProcess, ProgramHarness } from '../../testing/fixtures/runtime/program-harness.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the Engine API over real sockets, in front of a fake daemon. */
 import { once } from 'node:events';
 import type { Server } from 'node:http';

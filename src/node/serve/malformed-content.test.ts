@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Well-framed messages and requests with one wrong value somewhere inside: the simulation goes on for everyone else. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

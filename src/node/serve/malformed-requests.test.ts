@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Whatever arrives on a connection, the servers go on. Vitest fails the run on an uncaught error, which would have ended the program. */
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

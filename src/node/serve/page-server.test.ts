@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The page's server, with the requests that it gets from a reverse proxy. */
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

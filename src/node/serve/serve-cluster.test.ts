@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests a whole served cluster: the page's WebSocket, and Engine API ports that open and close with their daemons. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

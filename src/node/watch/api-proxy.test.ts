@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { ApiChunk, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { classifyRequest, createApiProxy } from './api-proxy.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { TraceEvent } from '../../protocol/events.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { hiddenValues, MASK, mask, maskLine, unmask } from './mask-credentials.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { MASK } from './mask-credentials.ts';
 import { createLogMask } from './mask-logs.ts';

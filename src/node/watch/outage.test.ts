@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Outages, against daemons on loopback. The clock is fake, and moves only while no answer is on its way. */
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { ApiChunk } from '../../protocol/api.ts';
 import { jsonLines, outputPieces } from './stream-chunks.ts';

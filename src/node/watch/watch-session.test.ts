@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { DaemonClient } from './daemon-client.ts';

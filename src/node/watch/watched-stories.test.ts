@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeEach, describe, expect, it } from 'vitest';
 import { captionOf } from '../../testing/fixtures/ui/caption-reader.ts';
 import { SnapshotHistory } from './snapshot-history.ts';

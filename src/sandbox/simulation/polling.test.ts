@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { createCluster } from '../../images/clusters.ts';
 import type { ApiRequest } from '../../protocol/api.ts';

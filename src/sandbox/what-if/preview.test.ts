@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A preview runs on a copy and leaves the simulation untouched. */
 
 import { beforeEach, describe, expect, test } from 'vitest';

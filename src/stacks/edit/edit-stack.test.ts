@@ -1,3 +1,4 @@
+// @module-tag slow
 import { applyPatch } from 'diff';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

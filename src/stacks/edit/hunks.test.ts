@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The diffs are applied with the real tools, whose rules for context differ. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

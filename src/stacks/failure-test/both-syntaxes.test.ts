@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Each key of a stack file that has two syntaxes gets the same verdict in both. */
 import { expect } from 'vitest';
 import { stringify } from 'yaml';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The failure test on a cluster that has a fault already. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';

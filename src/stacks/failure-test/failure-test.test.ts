@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { testEvery } from '../../testing/fixtures/sample.ts';
 import { testStack } from '../../testing/fixtures/tested-stack.ts';

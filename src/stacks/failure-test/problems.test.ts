@@ -1,3 +1,4 @@
+// @module-tag slow
 import { applyPatch } from 'diff';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';

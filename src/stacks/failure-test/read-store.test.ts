@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { ContainerInspect } from '../../docker/engine-api.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Every challenge of the course and every kind of incident can be graded by replay. */
 import { describe, expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';

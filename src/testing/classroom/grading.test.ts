@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A result earns the points of a challenge only if its recording solves the teacher's copy. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { moveOf } from '../../course/format/move.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 import { readdirSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarios } from '../../content/scenarios/scenarios.ts';

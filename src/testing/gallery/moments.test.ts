@@ -1,3 +1,4 @@
+// @module-tag medium
 import { expect, test } from 'vitest';
 import { DRAWINGS } from '../../course/format/page-parts.ts';
 import { MOMENTS, type Moment } from './moments.ts';

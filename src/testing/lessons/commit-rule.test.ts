@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Whatever a student does after a commit against Raft's rule, the engine neither throws nor reports a bug. */
 import { expect, test } from 'vitest';
 import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Every lesson of the course can be solved in two ways, is not solved by waiting or by a wrong solution, and has the course's shape. */
 import { describe, expect, test } from 'vitest';
 import { MERGED_LESSONS } from '../../course/outline.ts';

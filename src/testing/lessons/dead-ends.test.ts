@@ -1,3 +1,4 @@
+// @module-tag slow
 /** No lesson has a dead end: after mischief, either a step's solution still works, or the lesson says what is wrong. */
 import { describe, expect, test } from 'vitest';
 import { type Lesson, solutionOf } from '../../course/format/lesson.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A learner who looks only at the length, the position or the punctuation of the answers scores about as chance does. */
 import { describe, expect, test } from 'vitest';
 import { completeLanguages } from '../../content/locales/catalog.ts';

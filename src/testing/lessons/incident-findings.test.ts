@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Each incident is a test of the diagnosis with a known answer: after its setup, the top finding names the injected fault. */
 import { describe, expect, test, vi } from 'vitest';
 import { moveOf } from '../../course/format/move.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Fixes incidents in other ways than their solutions do, and compares the review with what was really done. */
 import { expect, test, vi } from 'vitest';
 import { moveOf } from '../../course/format/move.ts';

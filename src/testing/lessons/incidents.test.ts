@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Every kind of incident can be found with its commands and is hidden by the mask. Its solution fixes it, and neither
  * waiting nor any of its wrong solutions does.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** In Essentials, a wrong address, port, name or image is named at the step where it is typed, or does no harm. */
 import { describe, expect, test } from 'vitest';
 import type { Lesson } from '../../course/format/lesson.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A lesson waits for the student at a story's decisions, and judges a prediction only when they have seen it happen. */
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import { bundleBarePage } from '../fixtures/bundle-bare-page.mjs';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The Raft exercises: their counts, their pictures, their rules and their grading. `course.test.ts` plays them as lessons. */
 import { describe, expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The logs that the lessons on Raft describe in their text, and the check that compares logs. */
 import { rmSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';

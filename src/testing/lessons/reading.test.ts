@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { plainText, textsOf } from '../../course/format/blocks.ts';
 import { readInline } from '../../course/format/markdown/read-inline.ts';

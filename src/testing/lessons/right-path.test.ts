@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A student who does it right is never told otherwise, in any frame that the page would show. A mistake gets its hint. */
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import { isEssential, outline } from '../../course/outline.ts';

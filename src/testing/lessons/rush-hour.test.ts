@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks that the lesson on load is true at any pace, and its challenge cannot be dodged. */
 import { describe, expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { SCOPES } from '../../course/search/scopes.ts';
 import { importSource } from '../../tooling/import-source.mjs';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import { isChapterTest, isPuzzle, paths } from '../../course/outline.ts';
 import { searchLoader } from '../../course/search/load-search.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Keeps the pages for teachers in step with the course, the scenes and the lesson format. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

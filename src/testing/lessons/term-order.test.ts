@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A student meets no term of the glossary before the step that introduces it by a link. */
 import { describe, expect, test } from 'vitest';
 import type { Step } from '../../course/format/lesson.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks the catalogues of the lessons, scenes and talk plans. `npm run texts` adds new texts to them. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A step changes the view only if its text says so. */
 import { expect, test } from 'vitest';
 import { plainText, textsOf } from '../../course/format/blocks.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What the lessons and talks say about their visitors is true, and graded challenges do not depend on them. */
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 import { expect, it } from 'vitest';
 import { folderCycles } from './folder-cycles.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag medium
 import { expect, test } from 'vitest';
 import { namedImages } from './image-names.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Runs the manual's examples. Those of lessons, talks, images and the package are run beside their own tests. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { Lexer, walkTokens } from 'marked';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Keeps the manual's lists equal to the code that defines them. Run this file with `--update` to rewrite them. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Checks the manual's links and anchors, as Markdown and as a site, and the names of the controls that it mentions. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';

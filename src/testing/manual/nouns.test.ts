@@ -1,3 +1,4 @@
+// @module-tag medium
 /** A student meets one word for each thing, in the page and in the manual. The glossary lists those words. */
 import { readFileSync } from 'node:fs';
 import { getCatalogs } from '@lingui/cli/api';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { ACTIVE_MUTATION, REACHED_MUTATIONS, withCoverage, withMutations } from './instrument.ts';
 

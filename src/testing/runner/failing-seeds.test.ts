@@ -1,3 +1,4 @@
+// @module-tag medium
 /**
  * Regression scripts: the steps of runs that once exposed a bug in the engine or in a checker, most of them shrunk to the steps that
  * matter. `npm run simulate` writes such a file for each failure. A bare seed is no regression test, because it stops reaching its bug

@@ -1,3 +1,4 @@
+// @module-tag medium
 /**
  * Like `seeds.test.ts`, for the other profiles: failing programs, exhausted addresses, role changes, unusual settings
  * and the Raft stress tests. It is a separate file so that both run in parallel.

@@ -1,3 +1,4 @@
+// @module-tag medium
 /**
  * Simulates whole swarms by seed under crashes, partitions, packet loss, commands and traffic, and checks every
  * invariant after every event. Then all faults are cleared, and the swarm must converge, answer requests and leave

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** The experiment without Raft's commit rule is recorded like any other input, and the cluster can be played on. */
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';

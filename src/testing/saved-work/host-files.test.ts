@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Saved work that depends on a host's files. */
 import { expect, test } from 'vitest';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { connect } from './page-calls.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Saved work of an imported stack, with everything that the import has put on its hosts. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Sessions in which the user plays Raft by hand can be undone, saved and opened. */
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';

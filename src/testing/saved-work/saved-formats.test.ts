@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Links, session files, lessons and autosaves of earlier releases replay to the state that was saved.
  * `e2e/saved-formats.spec.ts` opens all kinds in the page.

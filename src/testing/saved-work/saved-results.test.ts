@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Assignments and results keep opening, and keep their scores when the engine changes. The samples are never written again. */
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';

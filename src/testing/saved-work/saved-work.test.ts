@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Saved work opens with the state that its author saw, on this engine and on engines that are changed on purpose. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';

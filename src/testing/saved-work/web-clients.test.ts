@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Saved work with a chosen stack name, and with clients that take a route through a proxy. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

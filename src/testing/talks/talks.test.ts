@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks the scenes and talks that come with Swarmscope in both languages, and the reading of a teacher's own. */
 
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Walks at random through the page's activities. Without a browser, a reload is quick enough to follow thousands of moves. */
 
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Every character of the page's own texts comes from a font that the page ships, so it looks the same on every system.
  * With `--update`, this cuts the symbols that the two typefaces lack out of DejaVu, and writes their style sheet.

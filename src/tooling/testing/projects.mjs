@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { root } from '../ensure.mjs';
+import { fileTagsOf, mayPass } from './tiers.mjs';
 
 /** A file that does this would disturb those after it, so it gets a process of its own. */
 const CHANGES_MODULES = /\bvi\.(mock|doMock|resetModules)\(/;
@@ -11,21 +12,26 @@ const USES_PAGE_STATE = /\bvi\.(stub|useFakeTimers)|\.[gs]etState\(/;
 /** Served clusters go on playing by the wall clock, which would slow all later tests. */
 const SERVERS = 'src/node/{serve,watch}/**/*.test.ts';
 
-/** @param {string} file */
-function needsOwnProcess(file) {
-  const source = readFileSync(join(root, file), 'utf8');
-  return CHANGES_MODULES.test(source) || (/^src\/(ui|lib)\//.test(file) && USES_PAGE_STATE.test(source));
-}
+/** @type {(test: { file: string, source: string }) => boolean} */
+const needsOwnProcess = ({ file, source }) =>
+  CHANGES_MODULES.test(source) || (/^src\/(ui|lib)\//.test(file) && USES_PAGE_STATE.test(source));
 
-const isolated = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
+const tests = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
   .map((file) => `src/${file.replaceAll(sep, '/')}`)
-  .filter((file) => /\.test\.tsx?$/.test(file) && needsOwnProcess(file));
+  .filter((file) => /\.test\.tsx?$/.test(file))
+  .map((file) => ({ file, source: readFileSync(join(root, file), 'utf8') }));
 
-/** Vitest does not hand `--exclude` to its projects. `npm test`, `test:fast` and the shard `units` rely on it. */
-const { exclude: excluded = [] } = parseArgs({
-  options: { exclude: { type: 'string', multiple: true } },
+const isolated = tests.filter(needsOwnProcess).map(({ file }) => file);
+
+/** Vitest does not hand `--exclude` to its projects. The shard `units` relies on it. */
+const { exclude: excluded = [], tagsFilter: filters = [] } = parseArgs({
+  options: { exclude: { type: 'string', multiple: true }, tagsFilter: { type: 'string', multiple: true } },
   strict: false,
 }).values;
+
+const inOtherTiers = tests
+  .filter(({ source }) => !filters.every((filter) => mayPass(fileTagsOf(source), String(filter))))
+  .map(({ file }) => file);
 
 /** @type {import('vitest/config').TestProjectConfiguration[]} */
 export const projects = [
@@ -34,5 +40,5 @@ export const projects = [
   { name: 'servers', include: [SERVERS], exclude: isolated, isolate: false },
 ].map(({ exclude = [], ...test }) => ({
   extends: true,
-  test: { ...test, exclude: [...exclude, ...excluded.map(String)] },
+  test: { ...test, exclude: [...exclude, ...excluded.map(String), ...inOtherTiers] },
 }));

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster } from '../../engine/cluster.ts';
 import { currentOf } from '../../protocol/story.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Two simulations side by side: one clock drives both, each evolves by itself, and inputs are mirrored. */
 
 import { describe, expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import type { Cluster } from '../../engine/cluster.ts';
 import { createCluster, formingCluster } from '../../images/clusters.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test, vi } from 'vitest';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { PRIVATE_PROJECT } from '../../testing/fixtures/private-project.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { testEvery } from '../../testing/fixtures/sample.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 const STACK = [`node1: echo 'services: {api: {image: nginx}}' > s.yml`, docker('stack deploy -d -c s.yml shop')];

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 const STOP = docker('stop $(docker ps -q | head -1) > id');

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { docker, join, joinSwarm, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 /** The command times out before the leader refuses the address, so the node keeps trying. */

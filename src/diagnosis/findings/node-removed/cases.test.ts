@@ -1,3 +1,4 @@
+// @module-tag slow
 import { docker, joinSwarm, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 const curl = (target) => `node1: curl -m 3 ${target}; true`;

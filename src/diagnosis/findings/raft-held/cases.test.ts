@@ -1,3 +1,4 @@
+// @module-tag slow
 import { testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 const LEADERLESS = ['!raft-hold', '!raft-tick 20', '!raft-drop-all', 'wait 80'];

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { docker, reboot, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 /** These requests fail where those of the background clients are only slow. */

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { DATABASE, docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 const create = (rest: string): string => docker(`service create -d --name db ${rest}`);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import type { Finding } from '../../../protocol/finding.ts';
 import { faultOfForm } from '../../../testing/fixtures/ui/brevity.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { docker, testSentences, UPDATE } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { docker, ROLLED_BACK_TYPO, testSentences, UPDATE } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([

@@ -1,3 +1,4 @@
+// @module-tag medium
 import { docker, ROLLED_BACK_TYPO, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([

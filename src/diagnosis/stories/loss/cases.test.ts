@@ -1,3 +1,4 @@
+// @module-tag medium
 import { expect } from 'vitest';
 import { docker, join, STRAY_SWARM, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 

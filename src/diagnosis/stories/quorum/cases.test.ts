@@ -1,3 +1,4 @@
+// @module-tag medium
 import { docker, join, joinSwarm, STRAY_SWARM, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([

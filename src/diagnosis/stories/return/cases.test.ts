@@ -1,3 +1,4 @@
+// @module-tag slow
 import { docker, reboot, testSentences, WEB } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 const DROPPED_MANAGERS_RETURN = [

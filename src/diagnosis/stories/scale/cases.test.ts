@@ -1,3 +1,4 @@
+// @module-tag medium
 import { expect } from 'vitest';
 import { DATABASE, docker, LONG_JOB, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 

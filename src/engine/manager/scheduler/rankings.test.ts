@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, expect, test, vi } from 'vitest';
 import { TestLeader } from '../../../testing/fixtures/manager/test-leader.ts';
 import {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '../../../images/clusters.ts';
 import type { ImportRequest } from '../../../protocol/import.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Plays sequences of Engine API requests, and checks each response as a client of `serve` would receive it. */
 
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect } from 'vitest';
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import { createSwarm } from '../../../node/library/index.ts';

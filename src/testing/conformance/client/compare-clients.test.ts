@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Compares the real docker client with ours on more than 1,300 command lines and the help of every command. If no
  * docker client is installed, the test says so.

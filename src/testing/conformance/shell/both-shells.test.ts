@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The shells of hosts and containers agree. The outputs are bash 5.2's, and dash's too where it has the syntax. */
 import { describe, expect, test } from 'vitest';
 import { ProgramHarness } from '../../fixtures/runtime/program-harness.ts';

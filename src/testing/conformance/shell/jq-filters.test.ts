@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Compares our jq's values, errors and exit statuses with the real jq's, for each line of `jq-filters.txt`. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** No typed command may hang the simulation: every command here ends, or yields so that Ctrl-C can end it. */
 
 import { describe, expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Feeds random and malformed text to every parser: the shell, docker's flags, templates and compose files. None may
  * throw an unexpected error or hang. The long texts would exceed a test's time limit in a parser of quadratic cost.

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Timelines of the routing mesh that were recorded on Docker 28.5.2. experiment.ts gives the method. */
 import { describe, expect, test } from 'vitest';
 import { type Experiment, runExperiment, type Step } from './experiment.ts';

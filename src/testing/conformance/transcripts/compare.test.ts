@@ -1,3 +1,4 @@
+// @module-tag medium
 import { describe, expect, test } from 'vitest';
 import type { Transcript, TranscriptStep } from '../../../protocol/transcript.ts';
 import { compareStep, compareTranscripts, describeComparison, normaliseLine } from './compare.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Replays every recording of a real swarm. A known difference that has gone away must be removed from its list. */
 
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Tests commands that follow one another without a pause. */
 import { expect, test } from 'vitest';
 import type { Micros } from '../../../protocol/events.ts';

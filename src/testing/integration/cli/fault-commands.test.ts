@@ -1,3 +1,4 @@
+// @module-tag medium
 import { expect, test } from 'vitest';
 import type { Fault } from '../../../protocol/faults.ts';
 import { faultCommand } from '../../../ui/actions/fault-command.ts';

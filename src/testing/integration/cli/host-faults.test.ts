@@ -1,3 +1,4 @@
+// @module-tag medium
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Tests which rows a running `docker stats` shows while containers come and go. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Tests `psql` in a container when it reads statements from an open standard input. */
 import { beforeEach, expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';

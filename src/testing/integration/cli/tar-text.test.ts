@@ -1,3 +1,4 @@
+// @module-tag medium
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { archiveOfText, tarText } from '../../../lib/tar-text.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Plays each scene, and checks every sentence that it says and every answer that it offers against the cluster. */
 
 import { expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Tests autolock: turning it on, restarting and unlocking a manager, and rotating the key while a manager is down. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

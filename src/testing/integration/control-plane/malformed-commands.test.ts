@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests commands with odd flag values and names. Each prints a message, and one that fails changes nothing. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

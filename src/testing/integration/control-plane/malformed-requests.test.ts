@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests malformed requests. The daemon answers each, and a refused one changes nothing. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

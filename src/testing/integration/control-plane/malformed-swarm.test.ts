@@ -1,3 +1,4 @@
+// @module-tag medium
 /**
  * Tests a whole swarm under requests with odd values. It carries out those that it accepts on all machines, refuses the
  * rest without changes, and keeps responding.

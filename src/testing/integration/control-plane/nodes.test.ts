@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Tests node administration: warnings, roles, removal and rejoining. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

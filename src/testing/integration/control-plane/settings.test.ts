@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Tests the settings that `swarm init`, `join` and `update` accept and refuse. */
 import { describe, expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The copy of a swarm keeps the state of its updates. The originals are simulated, and their answers are made to look real. */
 
 import { describe, expect, it } from 'vitest';

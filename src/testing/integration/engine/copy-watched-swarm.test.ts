@@ -1,3 +1,4 @@
+// @module-tag medium
 /** "Continue in the simulator": the copy of a watched swarm keeps its outage, and says how it differs. */
 
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * The same seed and timed inputs give the same events: on a second run, however time is sliced, and across a checkpoint
  * taken mid-operation. Every event's chain of causes ends in an input or in the start.

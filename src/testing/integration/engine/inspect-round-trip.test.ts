@@ -1,3 +1,4 @@
+// @module-tag medium
 /** The commands generated from `docker ... inspect` output recreate a swarm with the same specs. */
 import { expect, test } from 'vitest';
 import {

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The page's invariants must tell one swarm from another: after leaving, initialising again, forcing a new cluster, and side by side. */
 import { describe, expect, test } from 'vitest';
 import { LiveInvariants } from '../../../worker/playback/live-invariants.ts';

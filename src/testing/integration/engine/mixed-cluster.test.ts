@@ -1,3 +1,4 @@
+// @module-tag medium
 /** A prebuilt mixed cluster, used through the commands that a user would type. */
 import { beforeAll, expect, test } from 'vitest';
 import { mixedScenario } from '../../../content/scenarios/scenarios.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { mixedScenario, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
 import type { Cluster } from '../../../engine/cluster.ts';

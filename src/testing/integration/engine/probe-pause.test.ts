@@ -1,3 +1,4 @@
+// @module-tag medium
 import { describe, expect, it } from 'vitest';
 import { scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
 import type { Cluster } from '../../../engine/cluster.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Overloads random services under random faults, and audits every period.
 import { expect, it } from 'vitest';
 import { Cluster } from '../../../engine/cluster.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 // Repeats six experiments of a real swarm. docs/load.md has their method.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';

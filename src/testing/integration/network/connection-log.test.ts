@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Tests the connection log and request traces on the voting app. */
 
 import { describe, expect, test } from 'vitest';

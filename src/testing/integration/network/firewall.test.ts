@@ -1,3 +1,4 @@
+// @module-tag medium
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { wordsOf } from '../../../diagnosis/findings/finding-words.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 // Repeats experiments of Docker 28.5.2 with nginx 1.22.1. docs/connections.md has their method.
 import { describe, expect, it } from 'vitest';
 import { groupBy } from '../../../lib/group-by.ts';

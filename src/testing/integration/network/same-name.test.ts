@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Tests a node whose own bridge has the name of an overlay. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Tests standalone containers on host bridges and, through attachment tasks, on overlay networks. */
 
 import { describe, expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Under random faults, the claims of the inspector and of the Raft view hold for the hosts and containers as they really are. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Tests the Application view's arrows and texts against real runs of the engine. */
 
 import { describe, expect, test } from 'vitest';

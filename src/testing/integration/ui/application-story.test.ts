@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A followed request in the Application view: where its steps are drawn, and that the diagram holds still. */
 import { expect, test } from 'vitest';
 import { followedAt } from '../../../ui/state/followed.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** The drawings that a lesson asks for follow the engine's state, and are absent otherwise. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

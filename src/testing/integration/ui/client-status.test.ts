@@ -1,3 +1,4 @@
+// @module-tag medium
 import { expect, it } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';

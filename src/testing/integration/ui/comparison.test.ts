@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Tests the described differences between two snapshots, and between the settings of two scenarios. */
 
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** The count of requests is that of the band's requests in the stated period, and the one that a lesson's goals judge. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** No story moves a node, and the suggested commands change only when the user acts. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The map describes only the nodes that have changed, and must still agree with the cards at every moment. */
 import { expect, test } from 'vitest';
 import type { Fault } from '../../../protocol/faults.ts';

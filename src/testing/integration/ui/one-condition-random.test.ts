@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Over random clusters and faults, every view gives each task and node the same condition. To add a view, add its row to `VIEWS`. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The Overview draws every step of a real request between the places that the step names. */
 import { expect, test } from 'vitest';
 import { stopOf } from '../../../protocol/request-story.ts';

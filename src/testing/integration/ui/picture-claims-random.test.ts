@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks the claims of the Services column, the tiles, the partitions and the arrows against the engine, under random faults. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

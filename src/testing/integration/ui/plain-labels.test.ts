@@ -1,3 +1,4 @@
+// @module-tag medium
 /** Labels and captions use a term only once a lesson or a scene has introduced it. */
 import { afterEach, expect, test } from 'vitest';
 import { exitText } from '../../../diagnosis/words/findings/task-words.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A moment has one picture, whether it is played, advanced to, rewound to or opened from a link. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

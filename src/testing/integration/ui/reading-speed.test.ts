@@ -1,3 +1,4 @@
+// @module-tag slow
 /** While time plays, a story's caption is its first sentence, and that stays for long enough to be read. */
 import { expect } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The troubles that people really report: the caption explains each, the finding ends with the fix, and a near miss has none. */
 
 import * as v from 'valibot';

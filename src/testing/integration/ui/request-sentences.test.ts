@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The Network view's sentences stay true beside several faults, and after the fault behind a request is gone. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** In random clusters with faults, each step of a followed request is in the engine's own records, and follows its cause. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag medium
 /** What is told of a followed request, and how its story behaves on the playhead. */
 
 import { describe, expect, test } from 'vitest';

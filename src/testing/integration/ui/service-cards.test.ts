@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the cards of jobs, the service that a card blames, and the order of findings. */
 
 import { describe, expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** With several things wrong at once, the inspector and the views stay true, and agree with the findings. */
 
 import { describe, expect, test } from 'vitest';

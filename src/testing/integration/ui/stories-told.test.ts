@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the captions of combined faults and mistakes. Each case lists captions that must appear, in order; the last one stays. */
 
 import { expect, test } from 'vitest';

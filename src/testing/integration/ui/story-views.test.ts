@@ -1,3 +1,4 @@
+// @module-tag medium
 /** The Application and Network views follow the story, and draw no path that has become impossible. */
 
 import { expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** With several things wrong at once, the inspector and the Scheduler and Raft views name the true state and the true cause. */
 
 import { describe, expect, test } from 'vitest';

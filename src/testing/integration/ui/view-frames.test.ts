@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The frames of the Raft, Application and Network views, from real sessions. */
 import { expect, test } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';

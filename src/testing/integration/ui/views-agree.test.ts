@@ -1,3 +1,4 @@
+// @module-tag slow
 /** No view draws a task as running unless it is known to run, and a service that has finished is no failure. */
 import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../../protocol/faults.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the captions about visitors. The narration checker watches each run. */
 import { expect, it } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 import { describe, expect, it } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { INSTALL_DRUPAL, Visited } from '../../fixtures/visited.ts';

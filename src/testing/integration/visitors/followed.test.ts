@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A followed request among the visitors' own. */
 import { describe, expect, it } from 'vitest';
 import { routeOf } from '../../../diagnosis/requests/route.ts';

@@ -1,3 +1,4 @@
+// @module-tag medium
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';

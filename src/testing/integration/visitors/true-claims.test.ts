@@ -1,3 +1,4 @@
+// @module-tag slow
 // Breaks the applications at random, and compares what the visitors claim with what the stores hold.
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '../../../engine/cluster.ts';

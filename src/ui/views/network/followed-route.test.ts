@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The Network view's pictures of each step of real stories. */
 import { expect, it } from 'vitest';
 import { stopOf } from '../../../protocol/request-story.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { overlaps } from '../../state/geometry.ts';
 import { distanceToBox, layoutRing } from './ring-layout.ts';

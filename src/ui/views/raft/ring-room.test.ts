@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { fitRing } from './ring-layout.ts';
 import { detailsWidthBeside, leastRingHeight } from './ring-room.ts';

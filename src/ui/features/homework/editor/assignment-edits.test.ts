@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { readAssignment, writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { markdownDraft } from '../../../player/store/user-lessons.ts';

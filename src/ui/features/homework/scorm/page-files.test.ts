@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, expect, it, vi } from 'vitest';
 import { fetchPageFiles, whyNoPageFiles } from './page-files.ts';
 

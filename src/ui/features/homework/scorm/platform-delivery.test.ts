@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { MoodleRuntime } from '../../../../testing/classroom/moodle-runtime.ts';
 import { Platform, PlatformError } from './platform-api.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { Scorm12API } from 'scorm-again/scorm12';
 import { describe, expect, it, vi } from 'vitest';
 import { type ApiWindow, findApi, Platform, type PlatformApi, PlatformError } from './platform-api.ts';

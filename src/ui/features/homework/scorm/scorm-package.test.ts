@@ -1,3 +1,4 @@
+// @module-tag slow
 import { strFromU8, strToU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { readAssignment } from '../../../../course/grading/assignment-file.ts';
