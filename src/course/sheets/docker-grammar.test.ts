@@ -1,26 +1,5 @@
-import { expect, test } from 'vitest';
-import { dockerCommands } from '../../cli/docker/all-commands.ts';
+import { test } from 'vitest';
+import { expectCurrent } from '../../testing/fixtures/expect-current.ts';
+import { generate } from '../../tooling/generate/docker-grammar.ts';
 
-const MANY = 9;
-
-function rowsOf(command, prefix) {
-  return [command.name, ...(command.aliases ?? [])].flatMap((name) => {
-    if (command.kind === 'group') return command.commands.flatMap((inner) => rowsOf(inner, `${prefix}${name} `));
-    const counts = [...Array(MANY + 1).keys()].filter((count) => !command.args(Array(count).fill('a')));
-    const most = counts.includes(MANY) ? '' : counts.at(-1);
-    const switches = command.flags
-      .filter(({ noValueText }) => noValueText !== undefined)
-      .flatMap(({ name: long, shorthand }) => [`--${long}`, ...(shorthand ? [`-${shorthand}`] : [])]);
-    return `${prefix}${name}|${counts[0]}|${most}|${most === '' ? '' : switches.join(' ')}`;
-  });
-}
-
-test("the table is the command line's own", async () => {
-  const rows = dockerCommands.flatMap((command) => rowsOf(command, '')).sort();
-  await expect(`/**
- * Each command of \`docker\`, with its least and most arguments. If there is a most, its flags without a value follow.
- * The page needs this without the command line's code. \`npx vitest run docker-grammar --update\` writes it.
- */
-export const DOCKER_GRAMMAR: string = \`${rows.join('\n')}\`;
-`).toMatchFileSnapshot('./docker-grammar.ts');
-});
+test("the table is the command line's own", () => expectCurrent(generate()));

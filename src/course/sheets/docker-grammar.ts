@@ -1,6 +1,6 @@
 /**
  * Each command of `docker`, with its least and most arguments. If there is a most, its flags without a value follow.
- * The page needs this without the command line's code. `npx vitest run docker-grammar --update` writes it.
+ * The page needs this without the command line's code. `npm run generate` writes it.
  */
 export const DOCKER_GRAMMAR: string = `attach|1|1|--no-stdin --sig-proxy
 builder build|1|1|--no-cache --pull --quiet -q --compress --disable-content-trust --force-rm --rm

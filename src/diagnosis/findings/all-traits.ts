@@ -1,4 +1,4 @@
-// Generated from the folders by `npx vitest run src/diagnosis/findings/tables.test.ts --update`.
+// Generated from the folders by `npm run generate`.
 // biome-ignore-all assist/source/organizeImports: the list is sorted by code.
 export { DEFAULT_TRAITS as 'address-unreachable' } from './traits.ts';
 export { traits as 'catching-up' } from './catching-up/traits.ts';

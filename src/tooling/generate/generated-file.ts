@@ -1,0 +1,6 @@
+/** A file that `npm run generate` writes, as it should be now. */
+export interface GeneratedFile {
+  /** Relative to the project's folder, which is the working directory. */
+  path: string;
+  text: string;
+}
