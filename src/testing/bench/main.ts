@@ -17,6 +17,7 @@ import { lessonPage } from './first-screen/lesson-page.ts';
 import { links } from './first-screen/links.ts';
 import { grading } from './grading.ts';
 import { heap } from './heap.ts';
+import { hostileInput } from './hostile-input.ts';
 import { largeClusters, mixedClusters } from './large-clusters/large-clusters.ts';
 import { load } from './load.ts';
 import { type Measurement, reaches, report, reportRow, type Section } from './measurement.ts';
@@ -51,6 +52,7 @@ const sections: readonly Section[] = [
   load,
   opening,
   commandsSection,
+  hostileInput,
   failureTest,
   grading,
   start,

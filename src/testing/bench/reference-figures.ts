@@ -23,6 +23,8 @@ export const targets = {
   exampleUnderLoad: 100,
   /** From the link of a 90-minute class to its cluster. */
   reopeningSeconds: 3,
+  /** No text or command may block the thread for longer. */
+  hostileInputMilliseconds: 1000,
   /** Reopening an hour with visitors, as a multiple of one without. Ten hours of them, as a multiple of one. */
   visitorsReopeningRatio: 2,
   visitorsTenHoursRatio: 12,
