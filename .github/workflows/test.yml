@@ -13,8 +13,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest and the newest that are supported.
-        node: ['20.19', '24']
+        # The oldest that is supported, the one that builds the releases and runs the watcher's image, and the newest.
+        node: ['20.19', '24', '26']
     # `.ci/run` installs Debian's browsers, which Ubuntu does not package.
     container:
       image: node:${{ matrix.node }}-bookworm

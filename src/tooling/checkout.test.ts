@@ -27,10 +27,11 @@ test('the oldest version of each range in package.json is accepted', () => {
   expect(versions.map((version) => ensureOn(version).status)).toEqual([0, 0, 0]);
 });
 
-test("the workflows test the oldest and the newest Node.js, and the watcher's image has the newest", () => {
-  const [oldest, newest] = workflow('test').jobs.test.strategy.matrix.node;
-  expect(manifest.engines.node).toMatch(new RegExp(`^\\^${oldest}\\..*>=${newest}\\.`));
-  expect(read('src/node/watch/Dockerfile')).toContain(`NODE_IMAGE=node:${newest}-`);
+test("the workflows test the oldest Node.js, that of the watcher's image, and a newer one", () => {
+  const [oldest, shipped, newest] = workflow('test').jobs.test.strategy.matrix.node;
+  expect(manifest.engines.node).toMatch(new RegExp(`^\\^${oldest}\\..*>=${shipped}\\.`));
+  expect(read('src/node/watch/Dockerfile')).toContain(`NODE_IMAGE=node:${shipped}-`);
+  expect(Number(newest)).toBeGreaterThan(Number(shipped));
 });
 
 test('a release and a weekly workflow run every shard of the long tests', () => {
