@@ -27,7 +27,7 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: npm run test:long -- ${{ matrix.shard }}
+      - run: npm run test:long ${{ matrix.shard }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -52,7 +52,7 @@ jobs:
         with:
           node-version: 24
       - run: npm test
-      - run: npm run -s check -- examples/shop.yml
+      - run: npm run -s check examples/shop.yml
       - run: npm pack
       - name: npm start serves the page, the search and the lessons
         run: |

@@ -1,5 +1,5 @@
 /**
- * `npm run drawings -- [PATTERN...]` (after `npm run build`): records the moments whose name or drawing matches, and
+ * `npm run drawings [PATTERN...]` (after `npm run build`): records the moments whose name or drawing matches, and
  * writes the gallery's page. The other moments keep their last pictures.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -34,7 +34,7 @@ A stack may have 200 services and 1000 variables, in files of up to 500 kB.
 The exit status is 0 if no problem is found, 1 for an error or a risk, 2 for input that cannot be read, and 3 for an
 error of Swarmscope itself.
 
-In a checkout: npm run -s check -- FILE... [OPTION...]`;
+In a checkout: npm run -s check "--" FILE... [OPTION...]`;
 
 const OPTIONS = {
   nodes: { type: 'string' },

@@ -25,7 +25,7 @@ A damaged, duplicate or foreign file is listed on standard error with its reason
 The exit status is 0 if a result was graded, 1 if none was, 2 for input that cannot be read, and 3 for an
 error of Swarmscope itself.
 
-In a checkout: npm run -s grade -- ASSIGNMENT FOLDER [OPTION...]`;
+In a checkout: npm run -s grade "--" ASSIGNMENT FOLDER [OPTION...]`;
 
 const OPTIONS = {
   csv: { type: 'boolean' },

@@ -27,7 +27,7 @@ export const USAGE = `usage: swarmscope serve [--nodes N | --start NAME] [--base
   --token T       the token; generated and printed when missing
   --help, --version
 
-In a checkout: npm run serve -- [OPTION...]`;
+In a checkout: npm run serve "--" [OPTION...]`;
 
 const KNOWN = ['nodes', 'start', 'base-port', 'seed', 'speed', 'host', 'token'];
 

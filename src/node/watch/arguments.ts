@@ -42,7 +42,7 @@ export const USAGE = `usage: swarmscope watch [--docker ADDRESS]... [--tls FOLDE
 Without --docker or --context, it connects where the docker client would: DOCKER_HOST, DOCKER_CONTEXT,
 the current context, then the local socket. DOCKER_TLS_VERIFY, DOCKER_CERT_PATH and DOCKER_CONFIG apply.
 
-In a checkout: npm run watch -- [OPTION...]`;
+In a checkout: npm run watch "--" [OPTION...]`;
 
 const VALUED = [
   ...['docker', 'context', 'config', 'tls', 'tlscacert', 'tlscert', 'tlskey'],

@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- [--only NAME]` measures the engine and the page, and prints medians of several runs next to the
+ * `npm run bench [NAME...]` measures the engine and the page, and prints medians of several runs next to the
  * targets and reference figures. Results vary with the machine, so compare only figures that were measured together.
  */
 
@@ -72,12 +72,12 @@ const sections: readonly Section[] = [
 ];
 
 const args = process.argv.slice(2);
-const only = args[0] === '--only' ? args.slice(1) : [];
+const only = args[0] === '--only' ? args.slice(1) : args;
 const chosen = sections.filter(
   ({ name, aliases = [] }) => args.length === 0 || [name, ...aliases].some((known) => only.includes(known)),
 );
 if (chosen.length === 0) {
-  console.error(`usage: npm run bench -- [--only ${sections.map(({ name }) => name).join('|')} ...]`);
+  console.error(`usage: npm run bench [${sections.map(({ name }) => name).join('|')} ...]`);
   process.exit(2);
 }
 

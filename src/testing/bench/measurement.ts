@@ -15,7 +15,7 @@ export interface Measurement {
 /** A part of the benchmark that can be run by itself. */
 export interface Section {
   name: string;
-  /** Former names that `--only` still accepts. */
+  /** Former names that the command still accepts. */
   aliases?: readonly string[];
   title: string;
   /** A long section yields its rows, so that each is printed as soon as it is measured. */

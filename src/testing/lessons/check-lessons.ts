@@ -1,5 +1,5 @@
 /**
- * `npm run lesson -- [--print] FILE.md ...`: parses lessons and plays them three ways, and with their wrong solutions.
+ * `npm run lesson "--" [--print] FILE.md ...`: parses lessons and plays them three ways, and with their wrong solutions.
  * `--print` shows the commands' output and the feedback.
  * A lesson of the course is also checked for its shape.
  */
@@ -12,7 +12,7 @@ import { shapeProblems, wordCount } from './course-rules.ts';
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { print: { type: 'boolean' } } });
 if (positionals.length === 0) {
-  console.error('usage: npm run lesson -- [--print] FILE.md ...');
+  console.error('usage: npm run lesson "--" [--print] FILE.md ...');
   process.exit(2);
 }
 

@@ -1,14 +1,14 @@
 /**
- * `npm run simulate -- [--seeds N] [--from SEED] [--minutes M] [--managers K] [--workers W] [--profile NAME] [--out
+ * `npm run simulate "--" [--seeds N] [--from SEED] [--minutes M] [--managers K] [--workers W] [--profile NAME] [--out
  * DIR] [--whole]` runs seeds under faults and checkers. It cycles through the profiles unless a profile or size is
  * given. A failing seed prints the violation, its time and the command that reproduces it. Unless `--whole` is given,
  * the run is then shrunk to a short script, printed, and saved as a session that the page opens. Exits with 1 if any
  * seed failed.
  *
- * `npm run simulate -- --planted [--only TEXT]` runs each hand-written mutant and prints the seed, event and time at
+ * `npm run simulate "--" --planted [--only TEXT]` runs each hand-written mutant and prints the seed, event and time at
  * which it was caught.
  *
- * `npm run simulate -- --mutate PATH [--only TEXT] [--seeds N]` applies each possible mutation to a file or folder in
+ * `npm run simulate "--" --mutate PATH [--only TEXT] [--seeds N]` applies each possible mutation to a file or folder in
  * turn and prints the mutants that survive.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -45,10 +45,10 @@ const V8_FLAGS = [
 ];
 for (const flag of supportedV8Flags(V8_FLAGS)) setFlagsFromString(flag);
 
-const USAGE = `usage: npm run simulate -- [--seeds N] [--from SEED] [--minutes M] [--managers K] [--workers W]
+const USAGE = `usage: npm run simulate "--" [--seeds N] [--from SEED] [--minutes M] [--managers K] [--workers W]
                            [--profile ${PROFILES.join('|')}] [--out DIR] [--whole]
-       npm run simulate -- --planted [--only TEXT]
-       npm run simulate -- --mutate PATH [--only TEXT] [--seeds N]`;
+       npm run simulate "--" --planted [--only TEXT]
+       npm run simulate "--" --mutate PATH [--only TEXT] [--seeds N]`;
 
 /** The wall time allowed for shrinking one failing seed. */
 const SHRINK_MS = 60_000;

@@ -108,7 +108,7 @@ export function timingOf(seed: number, profile: FaultProfile = 'mixed'): TimingP
 /** Returns the command that reproduces a run. */
 export function replayCommand({ seed, minutes, managers, workers, profile }: SimulationOptions): string {
   const size = `--minutes ${minutes} --managers ${managers} --workers ${workers}`;
-  return `npm run simulate -- --from ${seed} --seeds 1 ${size}${profile ? ` --profile ${profile}` : ''}`;
+  return `npm run simulate "--" --from ${seed} --seeds 1 ${size}${profile ? ` --profile ${profile}` : ''}`;
 }
 
 /** Returns the scenario that a run starts with. */

@@ -1,4 +1,4 @@
-/** `npm run cases -- [--print] FILE [PART-OF-AN-ID ...]`: plays terminal cases, with `--print` showing every screen. */
+/** `npm run cases "--" [--print] FILE [PART-OF-AN-ID ...]`: plays terminal cases, with `--print` showing every screen. */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { playCase, type TerminalCase } from './terminal-case.ts';
@@ -6,7 +6,7 @@ import { playCase, type TerminalCase } from './terminal-case.ts';
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { print: { type: 'boolean' } } });
 const [file, ...parts] = positionals;
 if (!file) {
-  console.error('usage: npm run cases -- [--print] FILE [PART-OF-AN-ID ...]');
+  console.error('usage: npm run cases "--" [--print] FILE [PART-OF-AN-ID ...]');
   process.exit(2);
 }
 

@@ -1,5 +1,5 @@
 /**
- * `npm run -s both-ways -- [SCENE...]` runs scenarios through the real docker client and through ours, and prints the
+ * `npm run -s both-ways [SCENE...]` runs scenarios through the real docker client and through ours, and prints the
  * differences.
  */
 import { readFileSync } from 'node:fs';

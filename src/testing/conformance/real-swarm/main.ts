@@ -1,5 +1,5 @@
 /**
- * `npm run test:real -- [--outage | --proxies | --against-simulator]` compares the watcher, or the simulator, with a real Docker Swarm
+ * `npm run test:real "--" [--outage | --proxies | --against-simulator]` compares the watcher, or the simulator, with a real Docker Swarm
  * that it starts on this machine. `--outage` and `--proxies` run only those steps of the watcher. Exits with 1 if they differ, and
  * with 2 if the comparison could not run.
  */
@@ -12,7 +12,7 @@ import { compareWithWatcher } from './watcher-suite.ts';
 const OPTIONS = ['--outage', '--proxies', '--against-simulator'];
 const [option, ...more] = process.argv.slice(2);
 if ((option !== undefined && !OPTIONS.includes(option)) || more.length > 0) {
-  console.error(`usage: npm run test:real -- [${OPTIONS.join(' | ')}]`);
+  console.error(`usage: npm run test:real "--" [${OPTIONS.join(' | ')}]`);
   process.exit(2);
 }
 // Without a handler, a signal would skip the exit hook that stops the swarm.

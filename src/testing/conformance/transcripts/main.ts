@@ -1,5 +1,5 @@
 /**
- * `npm run -s replay -- [--out DIR] FILE...` replays recordings in the simulator. It prints every step that differs, then
+ * `npm run -s replay "--" [--out DIR] FILE...` replays recordings in the simulator. It prints every step that differs, then
  * `N passed, N failed`. `--out` saves the replays in the format of the recordings. Exits with 1 if a step differs.
  */
 
@@ -53,6 +53,6 @@ async function replayFiles({ out, files }: Arguments): Promise<number> {
 const parsed = parseArguments(process.argv.slice(2));
 if (parsed) process.exitCode = await replayFiles(parsed);
 else {
-  console.error('usage: npm run -s replay -- [--out DIR] FILE...');
+  console.error('usage: npm run -s replay "--" [--out DIR] FILE...');
   process.exitCode = 2;
 }
