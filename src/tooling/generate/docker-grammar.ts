@@ -6,7 +6,8 @@ import type { GeneratedFile } from './generated-file.ts';
 const MANY = 9;
 
 function rowsOf(command: (typeof dockerCommands)[number], prefix: string): string[] {
-  return [command.name, ...(command.aliases ?? [])].flatMap((name) => {
+  const aliases = command.kind === 'group' ? [] : (command.aliases ?? []);
+  return [command.name, ...aliases].flatMap((name) => {
     if (command.kind === 'group') return command.commands.flatMap((inner) => rowsOf(inner, `${prefix}${name} `));
     const counts = [...Array(MANY + 1).keys()].filter((count) => !command.args(Array(count).fill('a')));
     const most = counts.includes(MANY) ? '' : counts.at(-1);
