@@ -86,6 +86,16 @@ test('the search puts a definition first @long', async ({ page }) => {
   await expect(page.locator('.step:target')).toContainText('quorum');
 });
 
+test('the search has the pages for contributors only on one of them @long', async ({ page }) => {
+  const results = page.locator('#results a[href*="docs/testing.html"]');
+  for (const name of ['contributing', 'students']) {
+    await page.goto(`./docs/${name}.html`);
+    await page.getByRole('searchbox').fill('unit tests');
+    await expect(page.locator('#results p')).toContainText('Results:');
+    expect((await results.count()) > 0).toBe(name === 'contributing');
+  }
+});
+
 test('on a phone, a table gives its room to the column with the sentences @long', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./docs/terminal.html');

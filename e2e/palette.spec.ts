@@ -31,6 +31,17 @@ test('Enter on the first result never changes the cluster @long', async ({ swarm
   });
 });
 
+test('finds the settings for "dark mode" and "German" @long', async ({ swarm, page }) => {
+  await swarm.open();
+  await page.keyboard.press('Control+k');
+  const dialog = page.getByRole('dialog', { name: 'Search' });
+  const first = dialog.getByRole('option').first();
+  await dialog.getByRole('combobox').fill('dark mode');
+  await expect.soft(first).toHaveText(/^Show\s*Dark theme$/);
+  await dialog.getByRole('combobox').fill('German');
+  await expect(first).toHaveText(/^Show\s*Deutsch$/);
+});
+
 test('runs an action, sets a breakpoint and goes to a time @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();

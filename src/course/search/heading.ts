@@ -12,6 +12,6 @@ export interface Heading {
 export function headingOf({ kind, title, source }: Passage): Heading {
   const path = source === '' || source === title ? title : `${source} › ${title}`;
   if (kind === 'command') return { group: t`Command`, title: source || title, language: 'en' };
-  if (kind === 'manual') return { group: t`Manual`, title: path, language: 'en' };
+  if (kind === 'manual' || kind === 'contributor') return { group: t`Manual`, title: path, language: 'en' };
   return { group: kind === 'term' ? t`Glossary` : t`Lesson`, title: path };
 }

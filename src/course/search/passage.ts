@@ -4,8 +4,11 @@
 export const PASSAGES_FILE = 'docs/search.json';
 
 export interface Passage {
-  /** A `lesson` is only a title and a description. A `command` is from docker's help, and can be a flag. */
-  kind: 'term' | 'lesson' | 'step' | 'command' | 'manual';
+  /**
+   * A `lesson` is only a title and a description. A `command` is from docker's help, and can be a flag.
+   * A `contributor` is from one of the manual's pages about the project's code.
+   */
+  kind: 'term' | 'lesson' | 'step' | 'command' | 'manual' | 'contributor';
   title: string;
   /** The larger whole: the title of a lesson or page, or the commands that have a flag. It can be empty. */
   source: string;

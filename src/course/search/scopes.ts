@@ -6,8 +6,10 @@ export type Scope = Readonly<Record<Passage['kind'], number>>;
 
 export const SCOPES = {
   /** Most questions are about Swarm, and the manual is about the simulator. */
-  course: { term: 1.05, lesson: 0.6, step: 1, command: 1, manual: 0.48 },
-  manual: { term: 1, lesson: 0.7, step: 0.8, command: 0.8, manual: 1 },
+  course: { term: 1.05, lesson: 0.6, step: 1, command: 1, manual: 0.48, contributor: 0 },
+  manual: { term: 1, lesson: 0.7, step: 0.8, command: 0.8, manual: 1, contributor: 0 },
+  /** The pages for contributors are found only from one of them. */
+  contributor: { term: 1, lesson: 0.7, step: 0.8, command: 0.8, manual: 1, contributor: 1 },
   /** The help that a student has in any case: `--help`. The glossary would answer many questions. */
-  graded: { term: 0, lesson: 0, step: 0, command: 1, manual: 0 },
+  graded: { term: 0, lesson: 0, step: 0, command: 1, manual: 0, contributor: 0 },
 } as const satisfies Record<string, Scope>;

@@ -105,6 +105,11 @@ export class Search {
     return this.passages.some(({ command }) => command !== undefined && spaced.startsWith(`${command} `));
   }
 
+  /** `page` is the name of a page of the manual, such as `testing`. */
+  isForContributors(page: string): boolean {
+    return this.passages.some(({ kind, address }) => kind === 'contributor' && address?.startsWith(`docs/${page}.`));
+  }
+
   /** A question that only compares two terms begins with both definitions. */
   private compared(query: string): Passage[] {
     const sides = sidesOf(this.corrected(query)).map((side) => ` ${side.join(' ')} `);

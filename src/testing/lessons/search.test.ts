@@ -61,6 +61,7 @@ describe('the search', () => {
     ['How can I delete a label from a node?', '--label-rm'],
     ['cheat sheet', 'A summary of Essentials'],
     ['dark mode', 'Dark theme'],
+    ['German', 'German'],
   ])('answers %s first', (query, answer) => {
     expect(shown(query)[0]).toContain(answer);
   });
@@ -124,6 +125,22 @@ describe('the search', () => {
   it('finds a section of the manual by a word of its heading', () => {
     const titles = search.find('inferred', SCOPES.manual).map(({ passage }) => passage.title);
     expect(titles.slice(0, 3)).toContain('Inferred ports and calls');
+  });
+
+  it.each(['architecture', 'testing', 'contributing', 'performance', 'saved-formats'])(
+    'finds the page %s only from a page for contributors',
+    (page) => {
+      const isOnPage = ({ address }) => address?.startsWith(`docs/${page}.html`);
+      const { source, title, text } = passages.find(isOnPage);
+      const found = (scope) => search.find(`${source} ${title} ${text}`, scope).filter((hit) => isOnPage(hit.passage));
+      expect(search.isForContributors(page)).toBe(true);
+      expect(found(SCOPES.contributor)).not.toEqual([]);
+      expect([...found(SCOPES.course), ...found(SCOPES.manual)].map(({ passage }) => passage.address)).toEqual([]);
+    },
+  );
+
+  it.each(['', 'index', 'students', 'test'])('does not take the page %j for one for contributors', (page) => {
+    expect(search.isForContributors(page)).toBe(false);
   });
 
   it('corrects words, but no names', () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { root } from '../ensure.mjs';
 import { sectionsOf, siteAddress } from '../manual/markdown.mjs';
 
-/** Of the pages under the index's last heading, which are for contributors, and of rows that only list ids. */
+/** Of rows that only list ids. */
 const MINOR_WEIGHT = 0.6;
 
 /** @type {(name: string) => import('../manual/markdown.mjs').Section[]} */
@@ -12,21 +12,22 @@ const read = (name) => sectionsOf(readFileSync(join(root, 'docs', name), 'utf8')
 
 /** @returns {import('../../course/search/passage.ts').Passage[]} */
 export function manualPassages() {
-  const internal = read('index.md').at(-1)?.links ?? [];
+  const forContributors = read('index.md').find(({ id }) => id === 'contributors')?.links;
+  if (!forContributors) throw new Error('docs/index.md must list the pages about the code under "Contributors"');
   const names = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md') && name !== 'index.md');
   return names.flatMap((name) => {
     const sections = read(name);
     return sections
       .flatMap(({ id, title, parts, terms }) => (terms.length > 0 ? terms : parts.map((text) => ({ id, title, text }))))
       .map(({ id, title, text }) => ({
-        kind: 'manual',
+        kind: forContributors.some(({ href }) => href === name) ? 'contributor' : 'manual',
         title,
         source: sections[0]?.title ?? name,
         text,
         // A heading is found by its section's first passage, which need not repeat it.
         ...(sections.some((one) => one.id === id && one.parts[0] === text) && { purpose: title }),
         address: `docs/${siteAddress(name)}#${id}`,
-        ...((internal.some(({ href }) => href === name) || /· `[^·]*`$/.test(text)) && { weight: MINOR_WEIGHT }),
+        ...(/· `[^·]*`$/.test(text) && { weight: MINOR_WEIGHT }),
       }));
   });
 }

@@ -4,8 +4,8 @@ import type { Piece } from '../../course/search/excerpt.ts';
 import { headingOf } from '../../course/search/heading.ts';
 import { searchLoader } from '../../course/search/load-search.ts';
 import { PASSAGES_FILE } from '../../course/search/passage.ts';
-import { SCOPES } from '../../course/search/scopes.ts';
-import type { Hit } from '../../course/search/search.ts';
+import { SCOPES, type Scope } from '../../course/search/scopes.ts';
+import type { Hit, Search } from '../../course/search/search.ts';
 
 const input = document.querySelector<HTMLInputElement>('#query')!;
 const panel = document.querySelector<HTMLElement>('#results')!;
@@ -13,14 +13,20 @@ const status = panel.querySelector('p')!;
 const list = panel.querySelector('ol')!;
 const box = input.parentElement!;
 
-const scope = /\/docs\/[^/]*$/.test(location.pathname) ? SCOPES.manual : SCOPES.course;
 const loadSearch = searchLoader(() => fetch(`../${PASSAGES_FILE}`));
+
+function scopeOfPage(search: Search): Scope {
+  const page = /\/docs\/([^/]*?)(\.html)?$/.exec(location.pathname)?.[1];
+  if (page === undefined) return SCOPES.course;
+  return search.isForContributors(page) ? SCOPES.contributor : SCOPES.manual;
+}
 
 async function showResults(): Promise<void> {
   panel.hidden = input.value.trim() === '';
   status.textContent ||= t`Loading…`;
   try {
-    const hits = (await loadSearch()).find(input.value, scope);
+    const search = await loadSearch();
+    const hits = search.find(input.value, scopeOfPage(search));
     const count = hits.length;
     list.replaceChildren(...hits.map(item));
     panel.scrollTop = 0;

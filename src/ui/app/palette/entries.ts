@@ -1,6 +1,7 @@
 /** The entries of the search palette: objects, actions, commands, moments, breakpoints, views and scenarios. */
 
 import { t } from '@lingui/core/macro';
+import { i18n } from '#i18n';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import { FIRST_LESSON } from '../../../course/first-lesson.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
@@ -12,6 +13,7 @@ import { addBookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../acti
 import { canTestFailures } from '../../actions/can-test.ts';
 import { carryOut, commandHost } from '../../actions/effects.ts';
 import { openFailureTest } from '../../actions/failure-test.ts';
+import { chooseLanguage, languageName, otherLanguages } from '../../actions/language.ts';
 import { linkEffects, partitionEffects, restoreEffects } from '../../actions/link-effects.ts';
 import { performAction } from '../../actions/perform.ts';
 import { lookAt, setSpeed, stepToNextEvent, stopAt, togglePlaying } from '../../actions/time-control.ts';
@@ -151,8 +153,9 @@ function showing(): Entry[] {
     time(t`Back to now`, () => void lookAt('now')),
     ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => time(t`Speed ×${speed}`, () => setSpeed(speed))),
     ...(canTestFailures() ? [show(t`Failure test`, openFailureTest)] : []),
-    show(t`Dark theme`, () => chooseTheme('dark')),
-    show(t`Light theme`, () => chooseTheme('light')),
+    show(t`Dark theme`, () => chooseTheme('dark'), KEYWORDS.darkTheme),
+    show(t`Light theme`, () => chooseTheme('light'), KEYWORDS.lightTheme),
+    ...otherLanguages().map(languageEntry),
     show(t`Larger terminal text`, () => changeTerminalTextSize(1), KEYWORDS.textSize),
     show(t`Smaller terminal text`, () => changeTerminalTextSize(-1), KEYWORDS.textSize),
     show(t`Presentation mode`, () => changeSettings({ presentationMode: !useSettings.getState().presentationMode })),
@@ -160,6 +163,12 @@ function showing(): Entry[] {
     show(t`Share`, () => openDialog('share')),
     show(t`Present: speaker notes, clicker keys, prepared talks`, () => void present()),
   ];
+}
+
+/** The entry shows the language's own name, such as Deutsch. Its name in the page's language finds it too. */
+function languageEntry(language: string): Entry {
+  const translated = new Intl.DisplayNames(i18n.locale, { type: 'language' }).of(language);
+  return show(languageName(language), () => void chooseLanguage(language), `${translated} ${KEYWORDS.language}`);
 }
 
 function adding(): Entry[] {
