@@ -1,6 +1,6 @@
 /**
  * Each command of `docker`, as `command|min arguments|max arguments|boolean flags`. Flags are listed only with a max.
- * The page needs this without the command line's code. `npx vitest run docker-grammar --update` writes it.
+ * The page needs this without the command line's code. `npm run generate` writes it.
  */
 export const DOCKER_GRAMMAR: string = `attach|1|1|--no-stdin --sig-proxy
 builder build|1|1|--no-cache --pull --quiet -q --compress --disable-content-trust --force-rm --rm

@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- [--only NAME]` measures the engine and the page, and prints medians of several runs next to the
+ * `npm run bench [NAME...]` measures the engine and the page, and prints medians of several runs next to the
  * targets and reference figures. Results vary with the machine, so compare only figures that were measured together.
  */
 
@@ -17,6 +17,7 @@ import { lessonPage } from './first-screen/lesson-page.ts';
 import { links } from './first-screen/links.ts';
 import { grading } from './grading.ts';
 import { heap } from './heap.ts';
+import { hostileInput } from './hostile-input.ts';
 import { largeClusters, mixedClusters } from './large-clusters/large-clusters.ts';
 import { load } from './load.ts';
 import { type Measurement, reaches, report, reportRow, type Section } from './measurement.ts';
@@ -51,6 +52,7 @@ const sections: readonly Section[] = [
   load,
   opening,
   commandsSection,
+  hostileInput,
   failureTest,
   grading,
   start,
@@ -70,12 +72,12 @@ const sections: readonly Section[] = [
 ];
 
 const args = process.argv.slice(2);
-const only = args[0] === '--only' ? args.slice(1) : [];
+const only = args[0] === '--only' ? args.slice(1) : args;
 const chosen = sections.filter(
   ({ name, aliases = [] }) => args.length === 0 || [name, ...aliases].some((known) => only.includes(known)),
 );
 if (chosen.length === 0) {
-  console.error(`usage: npm run bench -- [--only ${sections.map(({ name }) => name).join('|')} ...]`);
+  console.error(`usage: npm run bench [${sections.map(({ name }) => name).join('|')} ...]`);
   process.exit(2);
 }
 
