@@ -187,9 +187,9 @@ describe('a tick', () => {
   test('is empty while paused, and the paused time is not caught up', () => {
     const pacer = new Pacer();
     pacer.tick(0);
-    pacer.playing = false;
+    pacer.pause();
     expect(pacer.tick(50)).toBe(0);
-    pacer.playing = true;
+    pacer.play();
     expect(pacer.tick(60)).toBe(10);
   });
 

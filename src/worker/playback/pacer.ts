@@ -35,9 +35,11 @@ const CALM_SLICE: Micros = 200_000;
 /** The page is told when less than this share of the wanted rate is reached. */
 const NOTABLE_LAG = 0.8;
 
+/** `step pause`: step-by-step mode has paused time, and nothing else has played or paused it since. */
+type PlayState = 'playing' | 'paused' | 'step pause';
+
 export class Pacer {
-  /** Time plays, or will once the page is no longer hidden. */
-  isMeantToPlay = true;
+  #playState: PlayState = 'playing';
   hidden = false;
   autoSlow = true;
   pace: Pace = { elections: true, scheduling: true, waiting: true };
@@ -46,8 +48,6 @@ export class Pacer {
   stepByStep = false;
   /** Time pauses only at the captions that tell a decision. */
   stepByDecision = false;
-  /** Step-by-step mode has paused time, and nothing else has played or paused it since. */
-  #isAtStepPause = false;
   #speed = 1;
   /** By simulation: the two sides of a comparison share one pacer. */
   readonly #limits = new Map<object, readonly Limit[]>();
@@ -242,24 +242,36 @@ export class Pacer {
     this.#limits.delete(simulation);
   }
 
+  /** Time plays, or will once the page is no longer hidden. */
+  get isMeantToPlay(): boolean {
+    return this.#playState === 'playing';
+  }
+
   get playing(): boolean {
     return this.isMeantToPlay && !this.hidden;
   }
 
-  set playing(playing: boolean) {
-    this.isMeantToPlay = playing;
-    this.#isAtStepPause = false;
+  play(): void {
+    this.#playState = 'playing';
+  }
+
+  pause(): void {
+    this.#playState = 'paused';
+  }
+
+  /** Plays or pauses, as a page has asked or as time did before. */
+  playIf(shouldPlay: boolean): void {
+    if (shouldPlay) this.play();
+    else this.pause();
   }
 
   /** Pauses for step-by-step mode. A pause that has another cause stays as it is. */
   pauseAtStep(): void {
-    if (!this.isMeantToPlay) return;
-    this.playing = false;
-    this.#isAtStepPause = true;
+    if (this.#playState === 'playing') this.#playState = 'step pause';
   }
 
   endStepPause(): void {
-    if (this.#isAtStepPause) this.playing = true;
+    if (this.#playState === 'step pause') this.play();
   }
 
   /** Starts a tick at wall time `wallMs`. Returns how much wall time it has to play. Without `finish`, all that is due is dropped. */

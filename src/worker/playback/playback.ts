@@ -1,6 +1,6 @@
 /**
  * Drives time in one simulation: plays at the pacer's rate, advances by a duration or one event, rewinds, and stops at
- * breakpoints. It sends each page snapshots no faster than the page draws them.
+ * breakpoints. Its `Publisher` sends the result to the pages.
  */
 
 import { t } from '@lingui/core/macro';
@@ -8,47 +8,33 @@ import type { Verdict } from '../../diagnosis/diagnosis.ts';
 import type { AdvanceOptions } from '../../engine/cluster.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
-import { TRAFFIC_HORIZON, trafficScale } from '../../protocol/highlight.ts';
-import { storyRate, TYPED_REQUEST_TIME, type TypedRequest } from '../../protocol/request-story.ts';
-import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
+import { storyRate } from '../../protocol/request-story.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
 import { isAtDecision } from '../../protocol/story.ts';
-import type { UndoState } from '../../protocol/undo.ts';
-import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
+import type { AdvanceResult, LookTarget } from '../../protocol/worker-messages.ts';
 import type { RetoldRequest } from '../../sandbox/history/retell-request.ts';
 import { noteOutages } from '../../sandbox/history/sample-outages.ts';
-import type { Target, TimeTravel } from '../../sandbox/history/time-travel.ts';
+import type { Target } from '../../sandbox/history/time-travel.ts';
 import { type Position, type RecordedInput, Replayer } from '../../sandbox/simulation/recording.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { concernsStories, diagnose, noteEvents } from '../../sandbox/simulation/world-diagnosis.ts';
 import { Breakpoints } from './breakpoints.ts';
 import { FollowedRequest } from './followed-request.ts';
-import { FrameSnapshot } from './frame-snapshot.ts';
 import { isNotable, waitedFor } from './idle-wait.ts';
 import { LiveInvariants } from './live-invariants.ts';
-import type { LoadedWorld, WorldHost } from './loaded-world.ts';
+import type { LoadedWorld } from './loaded-world.ts';
 import { limitsIn } from './pace-limit.ts';
 import type { PageView } from './page-view.ts';
-import { PublishThrottle } from './publish-throttle.ts';
+import { Publisher, type PublisherHost } from './publisher.ts';
 import { holdsNow } from './stop-conditions.ts';
 
 /** The parts of the session that a playback uses. They outlive it when another cluster is loaded. */
-export interface PlaybackHost extends WorldHost {
+export interface PlaybackHost extends PublisherHost {
   readonly breakpoints: Breakpoints;
-  readonly pages: ReadonlySet<PageView>;
-  /** True for the follower of a comparison, whose time comes from the leader. */
-  readonly isLed: boolean;
-  /** What Undo and Redo would apply to. */
-  undoState(): UndoState;
-  /** Marks the playback state as changed for all pages. */
-  timeChanged(): void;
   /** Moves the other side of a comparison to the time that is shown here. */
   syncFollower(): Promise<void>;
-  /** Saves new inputs, which must happen before they are acknowledged. Returns null if there are none. */
-  saveInputs(): Promise<void> | null;
 }
 
-/** A served cluster that no page watches is checked this often. */
-const UNWATCHED_CHECK_MS = 1000;
 const PLAY_SLICE = 250_000;
 /** A longer story gets checkpoints all the same, or going back would have to replay all of it. */
 const CHECKPOINT_WAITS_FOR: Micros = 60_000_000;
@@ -69,45 +55,26 @@ const STEP_LIMIT = 10_000_000;
 /** The hosts' clocks are corrected when they differ from the wall clock by this much. */
 const CLOCK_TOLERANCE_MS = 500;
 
-/** The most events sent for a branch. */
-const MAX_BRANCH_EVENTS = 20_000;
-
-/** The rate of virtual time during a followed request. Pages divide by it. */
-const STANDSTILL = 1e-9;
-
 export class Playback {
   readonly #host: PlaybackHost;
   readonly loaded: LoadedWorld;
+  readonly #publisher: Publisher;
   /** Playing pauses once at this time. */
   pauseAt: Micros | null = null;
   #followed: FollowedRequest | null = null;
-  /** The last one that the pages were told of. On a copy, it ends without an event. */
-  #copiedRequest: TypedRequest | null = null;
   /** The beginning of the story that was moving when the simulation was last diagnosed. */
   #storySince: Micros | null = null;
-  readonly #frame = new FrameSnapshot();
-  readonly #throttle = new PublishThrottle();
   /** The pacer was last told of a story in progress, so it must also be told of its end. */
   #isPacing = false;
-  /** Invariants whose violation has been reported. */
-  readonly #brokenChecks = new Set<string>();
-  /** Wall time of the last check of the invariants. */
-  #checkedAt = 0;
   /** The wall time of the next check for an idle wait. */
   #nextLookAhead = 0;
   /** Part of a microsecond that is still to pass. */
   #fraction = 0;
-  /** Resolves when the terminal output that waits for autosave has been sent. Null if none is waiting. */
-  #heldOutput: Promise<void> | null = null;
 
   constructor(host: PlaybackHost, loaded: LoadedWorld) {
     this.#host = host;
     this.loaded = loaded;
-  }
-
-  /** At a paused live end, no later frame would make up for a snapshot that an input has outdated, so none is shared. */
-  #snapshotOf(world: World): Snapshot {
-    return this.#host.pacer.playing || this.loaded.travel.isPast ? this.#frame.of(world) : world.snapshot();
+    this.#publisher = new Publisher(host, loaded, this);
   }
 
   /** Sends the first snapshot to all pages. `isOpened` says that it is of saved work. */
@@ -131,7 +98,7 @@ export class Playback {
   async tick(budget: number): Promise<void> {
     const { platform, pacer, isLed } = this.#host;
     const startedAt = platform.wallNow();
-    this.#frame.clear();
+    this.#publisher.forgetFrame();
     if (this.#followed) return this.#tickStory(this.#followed, pacer.tick(startedAt));
     this.alignClock();
     if (!isLed) this.#lookAhead();
@@ -338,7 +305,7 @@ export class Playback {
   #stopIfMet(): boolean {
     const stopped = this.#host.breakpoints.take();
     if (!stopped) return false;
-    this.#host.pacer.playing = false;
+    this.#host.pacer.pause();
     this.#host.timeChanged();
     this.#host.post({ type: 'stopped', ...stopped });
     return true;
@@ -348,7 +315,7 @@ export class Playback {
   #pauseIfDue(): boolean {
     if (this.pauseAt === null || this.loaded.travel.shown.now < this.pauseAt) return false;
     this.pauseAt = null;
-    this.#host.pacer.playing = false;
+    this.#host.pacer.pause();
     this.#host.timeChanged();
     return true;
   }
@@ -391,18 +358,18 @@ export class Playback {
     else if (followed) {
       if (typeof to === 'number') followed.ms = to;
       else followed.step(to);
-      this.#host.pacer.playing = plays;
+      this.#host.pacer.playIf(plays);
       this.#host.timeChanged();
     }
     this.publish();
-    return this.#timeState.now;
+    return this.#publisher.timeState.now;
   }
 
   /** Shows the moment from which the request was followed. */
   stopFollowing(plays = this.#followed?.wasPlaying ?? false): void {
     if (!this.#followed) return;
     this.#followed = null;
-    this.#host.pacer.playing = plays;
+    this.#host.pacer.playIf(plays);
     this.#host.timeChanged();
     this.#host.wake();
   }
@@ -414,7 +381,7 @@ export class Playback {
     if (!pacer.playing) return;
     if (isOver) return this.stopFollowing(true);
     if (followed.play(wallMs * storyRate(pacer.speed), pacer.stepByStep)) {
-      if (followed.isOver) pacer.playing = false;
+      if (followed.isOver) pacer.pause();
       else pacer.pauseAtStep();
     }
     if (!pacer.playing || followed.snapshot !== snapshot) this.#host.timeChanged();
@@ -431,7 +398,7 @@ export class Playback {
     if (target === 'now') this.lookNow();
     else {
       if (!travel.isPast) this.loaded.wasPlaying = pacer.isMeantToPlay;
-      pacer.playing = false;
+      pacer.pause();
       const { lastEventId } = travel.shown;
       if (target === 'back') travel.look({ before: lastEventId });
       else if (target === 'command') travel.look({ before: lastCommand(travel.branch.world, lastEventId) });
@@ -449,7 +416,7 @@ export class Playback {
     this.stopFollowing();
     if (!travel.isPast) return;
     travel.lookNow();
-    this.#host.pacer.playing = wasPlaying;
+    this.#host.pacer.playIf(wasPlaying);
     this.#movedInTime();
   }
 
@@ -465,7 +432,7 @@ export class Playback {
     terminals?.powerMayHaveChanged();
     if (isAnnounced) terminals?.noteAll(t`rewound to ${(world.now / 1e6).toFixed(1)} s; this is now branch ${id}`);
     this.#movedInTime();
-    this.#showBranch(lastEventId, !isAnnounced);
+    this.#publisher.showBranch(lastEventId, !isAnnounced);
   }
 
   /** Shows the live end of another branch. Throws `CallError` if there is no such branch. */
@@ -478,9 +445,9 @@ export class Playback {
     driver.rebind(branch.world);
     terminals?.powerMayHaveChanged();
     terminals?.noteAll(t`back on branch ${id}, at ${(branch.world.now / 1e6).toFixed(1)} s`);
-    this.#host.pacer.playing = false;
+    this.#host.pacer.pause();
     this.#movedInTime();
-    this.#showBranch(travel.lastCommonEvent(before, branch));
+    this.#publisher.showBranch(travel.lastCommonEvent(before, branch));
   }
 
   /** Begins a branch at a position of another, applies recorded inputs up to `until`, and plays on from there. */
@@ -493,9 +460,9 @@ export class Playback {
     branch.world.takeEvents();
     driver.rebind(branch.world);
     terminals?.powerMayHaveChanged();
-    this.#host.pacer.playing = true;
+    this.#host.pacer.play();
     this.#movedInTime();
-    this.#showBranch(travel.lastCommonEvent(before, branch), true);
+    this.#publisher.showBranch(travel.lastCommonEvent(before, branch), true);
     this.publish();
   }
 
@@ -511,19 +478,15 @@ export class Playback {
     terminals?.powerMayHaveChanged();
     actions.jumps++;
     // Agents and requests would time out while messages are held.
-    if (world.snapshot().raftHold) this.#host.pacer.playing = false;
+    if (world.snapshot().raftHold) this.#host.pacer.pause();
     this.#movedInTime();
-    this.#showBranch(resumedAfter);
-  }
-
-  #showBranch(lastCommon: EventId, isQuiet = false): void {
-    for (const page of this.#host.pages) page.post(branches(this.loaded.travel, page.leaveBranch(lastCommon), isQuiet));
+    this.#publisher.showBranch(resumedAfter);
   }
 
   #movedInTime(): void {
     this.#followed = null;
     this.loaded.checks = new LiveInvariants();
-    this.#frame.clear();
+    this.#publisher.forgetFrame();
     this.#noticePace();
     for (const page of this.#host.pages) page.timeChanged = true;
     this.#host.wake();
@@ -541,32 +504,16 @@ export class Playback {
   /** Tells the pacer about the shown state. In step-by-step mode, a new caption pauses time if `mayPause` is set. */
   #notice(mayPause: boolean): void {
     const { pacer, isLed } = this.#host;
-    const snapshot = this.#snapshotOf(this.loaded.travel.shown);
+    const snapshot = this.#publisher.frameSnapshot();
     const { rate } = pacer;
     pacer.notice(limitsIn(snapshot, pacer), this.#host);
     if (pacer.rate !== rate) this.#host.timeChanged();
-    const { pacing, story } = this.#diagnose(snapshot);
+    const { pacing, story } = this.diagnose(snapshot);
     this.#isPacing = this.#hasStory;
     if (isLed || !pacer.followStory(pacing)) return;
     const isStop = pacer.stepByStep || (pacer.stepByDecision && story && isAtDecision(story));
     if (mayPause && isStop) pacer.pauseAtStep();
     this.#host.timeChanged();
-  }
-
-  // --- pictures -------------------------------------------------------------------------------------------------------------
-
-  /** Sends a page its first snapshot of this simulation. */
-  show(page: PageView, isOpened = false): void {
-    const { travel, driver, start, terminals, routes, editors, entry } = this.loaded;
-    const snapshot = this.#withTraffic(this.snapshot());
-    page.begin(driver, snapshot, travel.shown.executed, this.#host.platform.wallNow());
-    const isAutosaved = this.#host.platform.createAutosave !== undefined;
-    page.post({ type: 'world', snapshot, time: this.#timeState, start, ...(isAutosaved && { entry, isOpened }) });
-    page.showHistory(travel.branch);
-    if (travel.views().length > 1) page.post(branches(travel, 0));
-    for (const [host, data] of terminals?.screens() ?? []) page.post({ type: 'terminal-output', host, data });
-    if (routes) page.post({ type: 'terminal-waits', waits: routes.waits });
-    for (const document of editors.documents()) page.post({ type: 'editor-open', document });
   }
 
   /** Updates the pace if an event may have changed it. */
@@ -588,27 +535,8 @@ export class Playback {
     return fresh;
   }
 
-  /** The state that is shown, with its findings and its story. */
-  snapshot(): Snapshot {
-    return this.#followed?.snapshot ?? this.#explained(this.loaded.travel.shown.snapshot());
-  }
-
-  #withTraffic(snapshot: Snapshot): Snapshot {
-    if (snapshot.followed) return snapshot;
-    const { speed, shownMessages } = this.#host.pacer;
-    const { shown } = this.loaded.travel;
-    const typedRequest = this.#copiedRequest ?? shown.typedRequest;
-    const isRecent = typedRequest && snapshot.now - typedRequest.endedAt < TYPED_REQUEST_TIME;
-    const since = snapshot.now - TRAFFIC_HORIZON * trafficScale(speed);
-    return { ...snapshot, ...shown.recentTraffic(since, shownMessages === 'raft'), ...(isRecent && { typedRequest }) };
-  }
-
-  #explained(snapshot: Snapshot): Snapshot {
-    const { story, findings, surprises, earlyCalls, lastAction } = this.#diagnose(snapshot);
-    return { ...snapshot, story, findings, surprises, earlyCalls, lastAction };
-  }
-
-  #diagnose(snapshot: Snapshot): Verdict {
+  /** Diagnoses a snapshot of the shown moment, and notes its outages and its story. */
+  diagnose(snapshot: Snapshot): Verdict {
     const { shown, isPast, branch } = this.loaded.travel;
     const verdict = diagnose(shown, snapshot);
     if (!isPast) noteOutages(branch, verdict.findings);
@@ -620,107 +548,27 @@ export class Playback {
     return this.#storySince !== null;
   }
 
-  /** Adds the invariants to a snapshot. The first violation of each is logged, or stops time where the platform has no log. */
-  #checked(snapshot: Snapshot): Snapshot {
-    const checks = this.loaded.checks.look(snapshot);
-    this.#checkedAt = this.#host.platform.wallNow();
-    const violated = checks.find(
-      ({ id, state, isExpected }) => state === 'broken' && !isExpected && !this.#brokenChecks.has(id),
-    );
-    if (violated) this.#reportViolation(violated, snapshot);
-    return { ...snapshot, checks };
+  // --- the pages ------------------------------------------------------------------------------------------------------------
+
+  show(page: PageView, isOpened = false): void {
+    this.#publisher.show(page, isOpened);
   }
 
-  #reportViolation({ id, words: invariant, told: details }: CheckView, { seed, now }: Snapshot): void {
-    const { platform, pacer, pages } = this.#host;
-    this.#brokenChecks.add(id);
-    const condition = t`Invariant violated: ${invariant} (${details})`;
-    if (platform.logViolation) return platform.logViolation(`${condition}; seed ${seed}, at ${now / 1e6} s`);
-    pacer.playing = false;
-    for (const page of pages) page.timeChanged = true;
-    const { shown } = this.loaded.travel;
-    const event = shown.event(shown.lastEventId);
-    if (event) this.#host.post({ type: 'stopped', condition, event });
+  snapshot(): Snapshot {
+    return this.#publisher.snapshot();
   }
 
-  /** Publishes at the end of a tick. While playing, a costly delta is followed by frames without one. */
-  publishFrame(): void {
-    const { platform, pacer, pages, isLed } = this.#host;
-    const isUrgent = !pacer.playing || isLed || [...pages].some((page) => page.timeChanged);
-    if (isUrgent || this.#throttle.isDue(platform.wallNow())) this.publish();
-    this.#frame.clear();
-  }
-
-  /** Sends a delta to each page that has drawn the previous one. */
   publish(): void {
-    const { platform, pacer, pages } = this.#host;
-    const world = this.loaded.travel.shown;
-    const wall = platform.wallNow();
-    const undo = this.#host.undoState();
-    for (const page of pages) page.noteUndo(undo);
-    const copied = this.loaded.routes?.copiedRequest ?? null;
-    if (copied !== this.#copiedRequest) this.#host.timeChanged();
-    this.#copiedRequest = copied;
-    const waiting = [...pages].filter((page) =>
-      this.#followed ? page.wantsNews : page.wantsSnapshot(world, wall, pacer.playing),
-    );
-    if (waiting.length === 0) {
-      if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
-      return;
-    }
-    const snapshot =
-      this.#followed?.snapshot ?? this.#withTraffic(this.#checked(this.#explained(this.#snapshotOf(world))));
-    for (const page of waiting) page.showHistory(this.loaded.travel.branch);
-    for (const page of waiting) page.publish(snapshot, world.executed, wall, this.#timeState);
-    this.#throttle.note(wall, platform.wallNow());
-    this.#frame.clear();
+    this.#publisher.publish();
   }
 
-  get #timeState(): TimeState {
-    const { shown, isPast, branch } = this.loaded.travel;
-    const { pacer } = this.#host;
-    if (!this.#followed) return pacer.state(shown.now, isPast ? branch.world.now : null);
-    const { snapshot, ms: storyMs } = this.#followed;
-    return {
-      ...pacer.state(snapshot.now, branch.world.now),
-      rate: STANDSTILL,
-      slowed: t`packet`,
-      skipping: null,
-      storyMs,
-    };
+  publishFrame(): void {
+    this.#publisher.publishFrame();
   }
 
-  /** Sends the terminals' waits to the pages, and their output, in order, once the inputs that caused it are saved. */
   flushTerminals(): void {
-    const { routes, terminals } = this.loaded;
-    if (routes?.follow()) this.#host.post({ type: 'terminal-waits', waits: routes.waits });
-    const output = terminals?.take() ?? [];
-    if (output.length === 0) return;
-    const post = (): void => {
-      if (this.loaded.isGone) return;
-      for (const [host, data] of output) this.#host.post({ type: 'terminal-output', host, data });
-    };
-    const keeping = this.#host.saveInputs();
-    if (!keeping && !this.#heldOutput) return post();
-    const held = Promise.all([this.#heldOutput, keeping]).then(() => {
-      if (this.#heldOutput === held) this.#heldOutput = null;
-      post();
-    });
-    this.#heldOutput = held;
+    this.#publisher.flushTerminals();
   }
-}
-
-/** Describes the branches for a page that already has the events up to `keep`. */
-function branches(travel: TimeTravel, keep: EventId, isQuiet = false): WorkerMessage {
-  const events = [...travel.branch.world.events()].filter(({ id }) => id > keep).slice(-MAX_BRANCH_EVENTS);
-  return {
-    type: 'branches',
-    branches: travel.views(),
-    current: travel.branch.id,
-    keep,
-    events,
-    ...(isQuiet && { isQuiet }),
-  };
 }
 
 /** Finds the last command, click or fault up to an event. */

@@ -109,7 +109,7 @@ async function openAutosave(host: SessionContext, from: EntrySource): Promise<Op
     const times = { changedAt, actedAt: entry ? actedAt : 0 };
     const hash = enter(host, opened, { shells, times, entry, view, otherSide }, readPlayhead(head));
     entries.own(restored, match);
-    pacer.playing = head.playing && head.shown === null;
+    pacer.playIf(head.playing && head.shown === null);
     pacer.speed = head.speed;
     host.current().loaded.wasPlaying = head.playing;
     const { now } = opened.travel.shown;

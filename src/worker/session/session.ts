@@ -272,7 +272,7 @@ export class Session {
     const { playing, hidden, speed, autoSlow, pace, shownMessages, stepByStep, stepByDecision, pauseAt } = request;
     // A user who changes the playback settings is watching, so waits are not skipped for a moment.
     this.#pacer.noteEvent(this.#platform.wallNow());
-    if (playing !== undefined) this.#pacer.playing = playing;
+    if (playing !== undefined) this.#pacer.playIf(playing);
     if (hidden !== undefined) this.#pacer.hidden = hidden;
     if (speed !== undefined) this.#pacer.speed = speed;
     if (autoSlow !== undefined) this.#pacer.autoSlow = autoSlow;
@@ -478,7 +478,7 @@ export class Session {
     const loaded = new LoadedWorld(this.#context, start, from, restored);
     this.#playback?.loaded.leave();
     this.#crashed = null;
-    if (!this.#leader) this.#pacer.playing = !(from instanceof TimeTravel);
+    if (!this.#leader) this.#pacer.playIf(!(from instanceof TimeTravel));
     if (clients)
       startAmbientClients(loaded.travel, typeof clients === 'object' ? clients : { visitors: clients === 'visitors' });
     const playback = new Playback(this.#context, loaded);
@@ -595,7 +595,7 @@ export class Session {
       return this.#exclusive(() => this.#follow(start, beside, null));
     }
     await this.load(wanted.left.start);
-    this.#pacer.playing = false;
+    this.#pacer.pause();
     const other = new Session(this.#platform, this);
     await other.#loadNew(wanted.right.start, false);
     this.#setFollower(other);

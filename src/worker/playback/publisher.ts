@@ -1,0 +1,222 @@
+/**
+ * Sends one simulation to the pages: its snapshots, no faster than each page draws them, its branches, and the output of
+ * its terminals. The invariants are checked on the snapshots that it sends.
+ */
+
+import { t } from '@lingui/core/macro';
+import type { Verdict } from '../../diagnosis/diagnosis.ts';
+import type { EventId } from '../../protocol/events.ts';
+import { TRAFFIC_HORIZON, trafficScale } from '../../protocol/highlight.ts';
+import { TYPED_REQUEST_TIME, type TypedRequest } from '../../protocol/request-story.ts';
+import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
+import type { UndoState } from '../../protocol/undo.ts';
+import type { TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
+import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
+import type { FollowedRequest } from './followed-request.ts';
+import { FrameSnapshot } from './frame-snapshot.ts';
+import type { LoadedWorld, WorldHost } from './loaded-world.ts';
+import type { PageView } from './page-view.ts';
+import { PublishThrottle } from './publish-throttle.ts';
+
+/** The parts of the session that a publisher uses. */
+export interface PublisherHost extends WorldHost {
+  readonly pages: ReadonlySet<PageView>;
+  /** True for the follower of a comparison, whose time comes from the leader. */
+  readonly isLed: boolean;
+  /** What Undo and Redo would apply to. */
+  undoState(): UndoState;
+  /** Marks the playback state as changed for all pages. */
+  timeChanged(): void;
+  /** Saves new inputs, which must happen before they are acknowledged. Returns null if there are none. */
+  saveInputs(): Promise<void> | null;
+}
+
+/** The playback's knowledge of the moment that is shown. */
+interface ShownMoment {
+  readonly followed: FollowedRequest | null;
+  diagnose(snapshot: Snapshot): Verdict;
+}
+
+/** A served cluster that no page watches is checked this often. */
+const UNWATCHED_CHECK_MS = 1000;
+
+/** The most events sent for a branch. */
+const MAX_BRANCH_EVENTS = 20_000;
+
+/** The rate of virtual time during a followed request. Pages divide by it. */
+const STANDSTILL = 1e-9;
+
+export class Publisher {
+  readonly #host: PublisherHost;
+  readonly #loaded: LoadedWorld;
+  readonly #shown: ShownMoment;
+  /** The last one that the pages were told of. On a copy, it ends without an event. */
+  #copiedRequest: TypedRequest | null = null;
+  readonly #frame = new FrameSnapshot();
+  readonly #throttle = new PublishThrottle();
+  /** Invariants whose violation has been reported. */
+  readonly #brokenChecks = new Set<string>();
+  /** Wall time of the last check of the invariants. */
+  #checkedAt = 0;
+  /** Resolves when the terminal output that waits for autosave has been sent. Null if none is waiting. */
+  #heldOutput: Promise<void> | null = null;
+
+  constructor(host: PublisherHost, loaded: LoadedWorld, shown: ShownMoment) {
+    this.#host = host;
+    this.#loaded = loaded;
+    this.#shown = shown;
+  }
+
+  /** At a paused live end, no later frame would make up for a snapshot that an input has outdated, so none is shared. */
+  frameSnapshot(): Snapshot {
+    const { shown, isPast } = this.#loaded.travel;
+    return this.#host.pacer.playing || isPast ? this.#frame.of(shown) : shown.snapshot();
+  }
+
+  forgetFrame(): void {
+    this.#frame.clear();
+  }
+
+  /** Sends a page its first snapshot of this simulation. */
+  show(page: PageView, isOpened = false): void {
+    const { travel, driver, start, terminals, routes, editors, entry } = this.#loaded;
+    const snapshot = this.#withTraffic(this.snapshot());
+    page.begin(driver, snapshot, travel.shown.executed, this.#host.platform.wallNow());
+    const isAutosaved = this.#host.platform.createAutosave !== undefined;
+    page.post({ type: 'world', snapshot, time: this.timeState, start, ...(isAutosaved && { entry, isOpened }) });
+    page.showHistory(travel.branch);
+    if (travel.views().length > 1) page.post(branches(travel, 0));
+    for (const [host, data] of terminals?.screens() ?? []) page.post({ type: 'terminal-output', host, data });
+    if (routes) page.post({ type: 'terminal-waits', waits: routes.waits });
+    for (const document of editors.documents()) page.post({ type: 'editor-open', document });
+  }
+
+  /** Tells the pages of another branch, which shares the events up to `lastCommon` with theirs. */
+  showBranch(lastCommon: EventId, isQuiet = false): void {
+    for (const page of this.#host.pages)
+      page.post(branches(this.#loaded.travel, page.leaveBranch(lastCommon), isQuiet));
+  }
+
+  /** The state that is shown, with its findings and its story. */
+  snapshot(): Snapshot {
+    return this.#shown.followed?.snapshot ?? this.#explained(this.#loaded.travel.shown.snapshot());
+  }
+
+  #withTraffic(snapshot: Snapshot): Snapshot {
+    if (snapshot.followed) return snapshot;
+    const { speed, shownMessages } = this.#host.pacer;
+    const { shown } = this.#loaded.travel;
+    const typedRequest = this.#copiedRequest ?? shown.typedRequest;
+    const isRecent = typedRequest && snapshot.now - typedRequest.endedAt < TYPED_REQUEST_TIME;
+    const since = snapshot.now - TRAFFIC_HORIZON * trafficScale(speed);
+    return { ...snapshot, ...shown.recentTraffic(since, shownMessages === 'raft'), ...(isRecent && { typedRequest }) };
+  }
+
+  #explained(snapshot: Snapshot): Snapshot {
+    const { story, findings, surprises, earlyCalls, lastAction } = this.#shown.diagnose(snapshot);
+    return { ...snapshot, story, findings, surprises, earlyCalls, lastAction };
+  }
+
+  /** Adds the invariants to a snapshot. The first violation of each is logged, or stops time where the platform has no log. */
+  #checked(snapshot: Snapshot): Snapshot {
+    const checks = this.#loaded.checks.look(snapshot);
+    this.#checkedAt = this.#host.platform.wallNow();
+    const violated = checks.find(
+      ({ id, state, isExpected }) => state === 'broken' && !isExpected && !this.#brokenChecks.has(id),
+    );
+    if (violated) this.#reportViolation(violated, snapshot);
+    return { ...snapshot, checks };
+  }
+
+  #reportViolation({ id, words: invariant, told: details }: CheckView, { seed, now }: Snapshot): void {
+    const { platform, pacer, pages } = this.#host;
+    this.#brokenChecks.add(id);
+    const condition = t`Invariant violated: ${invariant} (${details})`;
+    if (platform.logViolation) return platform.logViolation(`${condition}; seed ${seed}, at ${now / 1e6} s`);
+    pacer.pause();
+    for (const page of pages) page.timeChanged = true;
+    const { shown } = this.#loaded.travel;
+    const event = shown.event(shown.lastEventId);
+    if (event) this.#host.post({ type: 'stopped', condition, event });
+  }
+
+  /** Publishes at the end of a tick. While playing, a costly delta is followed by frames without one. */
+  publishFrame(): void {
+    const { platform, pacer, pages, isLed } = this.#host;
+    const isUrgent = !pacer.playing || isLed || [...pages].some((page) => page.timeChanged);
+    if (isUrgent || this.#throttle.isDue(platform.wallNow())) this.publish();
+    this.#frame.clear();
+  }
+
+  /** Sends a delta to each page that has drawn the previous one. */
+  publish(): void {
+    const { platform, pacer, pages } = this.#host;
+    const world = this.#loaded.travel.shown;
+    const wall = platform.wallNow();
+    const undo = this.#host.undoState();
+    for (const page of pages) page.noteUndo(undo);
+    const copied = this.#loaded.routes?.copiedRequest ?? null;
+    if (copied !== this.#copiedRequest) this.#host.timeChanged();
+    this.#copiedRequest = copied;
+    const waiting = [...pages].filter((page) =>
+      this.#shown.followed ? page.wantsNews : page.wantsSnapshot(world, wall, pacer.playing),
+    );
+    if (waiting.length === 0) {
+      if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
+      return;
+    }
+    const snapshot =
+      this.#shown.followed?.snapshot ?? this.#withTraffic(this.#checked(this.#explained(this.frameSnapshot())));
+    for (const page of waiting) page.showHistory(this.#loaded.travel.branch);
+    for (const page of waiting) page.publish(snapshot, world.executed, wall, this.timeState);
+    this.#throttle.note(wall, platform.wallNow());
+    this.#frame.clear();
+  }
+
+  get timeState(): TimeState {
+    const { shown, isPast, branch } = this.#loaded.travel;
+    const { pacer } = this.#host;
+    const { followed } = this.#shown;
+    if (!followed) return pacer.state(shown.now, isPast ? branch.world.now : null);
+    const { snapshot, ms: storyMs } = followed;
+    return {
+      ...pacer.state(snapshot.now, branch.world.now),
+      rate: STANDSTILL,
+      slowed: t`packet`,
+      skipping: null,
+      storyMs,
+    };
+  }
+
+  /** Sends the terminals' waits to the pages, and their output, in order, once the inputs that caused it are saved. */
+  flushTerminals(): void {
+    const { routes, terminals } = this.#loaded;
+    if (routes?.follow()) this.#host.post({ type: 'terminal-waits', waits: routes.waits });
+    const output = terminals?.take() ?? [];
+    if (output.length === 0) return;
+    const post = (): void => {
+      if (this.#loaded.isGone) return;
+      for (const [host, data] of output) this.#host.post({ type: 'terminal-output', host, data });
+    };
+    const keeping = this.#host.saveInputs();
+    if (!keeping && !this.#heldOutput) return post();
+    const held = Promise.all([this.#heldOutput, keeping]).then(() => {
+      if (this.#heldOutput === held) this.#heldOutput = null;
+      post();
+    });
+    this.#heldOutput = held;
+  }
+}
+
+/** Describes the branches for a page that already has the events up to `keep`. */
+function branches(travel: TimeTravel, keep: EventId, isQuiet = false): WorkerMessage {
+  const events = [...travel.branch.world.events()].filter(({ id }) => id > keep).slice(-MAX_BRANCH_EVENTS);
+  return {
+    type: 'branches',
+    branches: travel.views(),
+    current: travel.branch.id,
+    keep,
+    events,
+    ...(isQuiet && { isQuiet }),
+  };
+}
