@@ -11,7 +11,7 @@ import { showTerminal, useDock } from '../state/dock.ts';
 import { storeUntil } from '../state/first-paint.ts';
 import { machineNamed } from '../state/rows.ts';
 import { ensureSession, printNote, typeCommand } from '../state/terminal-sessions.ts';
-import { useTools } from '../state/tools.ts';
+import { chooseLink } from '../state/tools.ts';
 import { call, causeFault, send } from '../state/worker-client.ts';
 import { LOG_LINES, openShell, printLogs } from './container-terminal.ts';
 import { faultCommand } from './fault-command.ts';
@@ -87,7 +87,7 @@ export async function perform(effect: Effect, continues = false): Promise<Button
         openForm(effect.form);
         return done;
       case 'links':
-        useTools.setState({ link: { from: effect.machine, to: null } });
+        chooseLink({ from: effect.machine, to: null });
         return done;
     }
   } catch (error) {

@@ -3,8 +3,21 @@ import type { EventKind } from '../../protocol/events.ts';
 import type { Experiment } from '../../protocol/failure-test.ts';
 import { eventsShown, onNewSession, subscribeToEvents, useCluster, type ViewId } from '../state/cluster-store.ts';
 import { expandPanel, setPanelExpanded } from '../state/dock.ts';
-import { type TestResult, useFailureTest } from '../state/failure-test.ts';
-import { useSidePanel } from '../state/side-panel.ts';
+import {
+  beginTest,
+  closeEmptyTestPanel,
+  closeTestPanel,
+  endTest,
+  markReportOutdated,
+  noteDeployment,
+  noteWatchedExperiment,
+  openTestPanel,
+  resetFailureTest,
+  setTestError,
+  showTestReport,
+  useFailureTest,
+} from '../state/failure-test.ts';
+import { setHistoryOpen } from '../state/side-panel.ts';
 import { dismissRecaps } from '../state/stories.ts';
 import { call, send } from '../state/worker-client.ts';
 import { showBranch } from './time-control.ts';
@@ -36,47 +49,41 @@ export function openFailureTest(): void {
   const { select, setView } = useCluster.getState();
   select(null);
   setView('application');
-  useSidePanel.setState({ historyOpen: false });
+  setHistoryOpen(false);
   expandPanel('inspector');
-  useFailureTest.setState({ isOpen: true });
+  openTestPanel();
   document.getElementById(TEST_PANEL_ID)?.focus();
   if (!useFailureTest.getState().result) void runFailureTest();
 }
 
 export function closeFailureTest(): void {
   cancelFailureTest();
-  useFailureTest.setState({ isOpen: false, error: '' });
+  closeTestPanel();
   document.getElementById(TEST_BUTTON_ID)?.focus();
 }
 
 /** Tests the cluster that is shown. A cancelled test leaves the previous report, and Undo. */
 export async function runFailureTest(): Promise<void> {
-  const { progress, isImporting, applied, deployment } = useFailureTest.getState();
+  const { progress, isImporting, deployment } = useFailureTest.getState();
   if (progress || isImporting) return;
   const run = ++lastRun;
   const { branch } = useCluster.getState();
-  useFailureTest.setState({ progress: { done: 0, total: 0, title: '' }, error: '' });
+  beginTest();
   await reportingErrors(async () => {
     const isCancelled = await new Promise<boolean>((resolve) => {
       stopWaiting = () => resolve(true);
       void Promise.resolve(deployment).then(() => resolve(false));
     });
     if (run !== lastRun) return;
-    useFailureTest.setState({ deployment: null });
+    noteDeployment(null);
     const report = isCancelled ? null : (await call({ call: 'failure-test' })).report;
     if (run !== lastRun) return;
-    if (!report)
-      return useFailureTest.setState(({ isOpen, result }) => ({
-        isOpen: isOpen && (result !== null || applied.length > 0),
-      }));
+    if (!report) return closeEmptyTestPanel();
     // The recap of the deployment would keep the headline out of the caption.
     dismissRecaps(useCluster.getState().snapshot?.eventCount ?? 0);
-    useFailureTest.setState({
-      result: { report, branch, isOutdated: false, watched: {} },
-      selected: report.problems[0]?.id ?? null,
-    });
+    showTestReport(report, branch);
   });
-  if (run === lastRun) useFailureTest.setState({ progress: null });
+  if (run === lastRun) endTest();
 }
 
 export function cancelFailureTest(): void {
@@ -86,11 +93,11 @@ export function cancelFailureTest(): void {
 
 export function watchExperiment(experiment: Experiment): Promise<void> {
   const { id } = experiment;
-  useFailureTest.setState({ error: '' });
+  setTestError('');
   return reportingErrors(async () => {
     await call({ call: 'watch-experiment', id });
     const { branch, setView } = useCluster.getState();
-    updateResult(({ watched }) => ({ watched: { ...watched, [branch]: id } }));
+    noteWatchedExperiment(branch, id);
     setView(viewFor(experiment));
     setPanelExpanded(false);
   });
@@ -117,18 +124,13 @@ export async function reportingErrors(act: () => Promise<void>): Promise<void> {
     await act();
   } catch (error) {
     // Loading another cluster ends whatever was still running in the old one.
-    if (useCluster.getState().sessionNumber === sessionNumber)
-      useFailureTest.setState({ error: (error as Error).message });
+    if (useCluster.getState().sessionNumber === sessionNumber) setTestError((error as Error).message);
   }
-}
-
-function updateResult(change: (result: TestResult) => Partial<TestResult>): void {
-  useFailureTest.setState(({ result }) => ({ result: result && { ...result, ...change(result) } }));
 }
 
 onNewSession(() => {
   lastRun++;
-  useFailureTest.setState(useFailureTest.getInitialState());
+  resetFailureTest();
 });
 
 subscribeToEvents(() => {
@@ -138,5 +140,5 @@ subscribeToEvents(() => {
   const latest = eventsShown(state).findLast((event) => event.at <= result.report.at || CHANGES.has(event.kind));
   // An Undo can take back what was tested.
   const isTakenBack = state.actions.jumps > 0 && (state.time.newest ?? state.snapshot!.now) < result.report.at;
-  if (isTakenBack || (latest && latest.at > result.report.at)) updateResult(() => ({ isOutdated: true }));
+  if (isTakenBack || (latest && latest.at > result.report.at)) markReportOutdated();
 });

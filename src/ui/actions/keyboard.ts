@@ -16,10 +16,10 @@ import { isFollowing } from '../state/followed.ts';
 import { useGuide } from '../state/guide.ts';
 import { useOpening } from '../state/opening.ts';
 import { clearPreview } from '../state/preview-state.ts';
-import { stopTyping, useProjectedTerminal } from '../state/projected-terminal.ts';
+import { openPrompt, stopTyping, useProjectedTerminal } from '../state/projected-terminal.ts';
 import { hostOfRef, machineNamed } from '../state/rows.ts';
 import { changeSettings, useSettings } from '../state/settings.ts';
-import { useSidePanel } from '../state/side-panel.ts';
+import { setHistoryOpen, useSidePanel } from '../state/side-panel.ts';
 import { requestTerminalFocus } from '../state/terminal-sessions.ts';
 import { toggleTool, useTools } from '../state/tools.ts';
 import { viewIds, viewName } from '../state/views.ts';
@@ -85,7 +85,7 @@ export const keyBindings: readonly KeyBinding[] = [
       const { selection, select } = useCluster.getState();
       const { historyOpen } = useSidePanel.getState();
       if (selection !== null) select(null);
-      else if (historyOpen) useSidePanel.setState({ historyOpen: false });
+      else if (historyOpen) setHistoryOpen(false);
       else if (isDockRaised(useDock.getState())) lowerDock();
       else {
         // The projected terminal has no state of being raised, and Escape may also be meant for the browser's full screen.
@@ -296,7 +296,7 @@ function openMenuOfSelection(): boolean {
 function focusTerminal(): void {
   // The request would wait for the next scene's terminal, which would then take the clicker's keys.
   if (useGuide.getState().stage === 'slide' && !document.getElementById('terminal')) return;
-  useProjectedTerminal.setState(({ isShown }) => ({ isTyping: isShown }));
+  if (useProjectedTerminal.getState().isShown) openPrompt();
   const { snapshot, selection } = useCluster.getState();
   showTerminal(snapshot && selection && hostOfRef(snapshot, selection));
   requestTerminalFocus();

@@ -4,7 +4,7 @@
  */
 
 import { i18n } from '#i18n';
-import { useHasMissingPart } from '../components/lazy.tsx';
+import { reportMissingPart } from '../components/lazy.tsx';
 import { recordOf, useActivity } from '../state/activity/activity.ts';
 import { handOver } from '../state/activity/first-record.ts';
 import { isScormPackage } from '../state/is-scorm-package.ts';
@@ -50,7 +50,7 @@ export function languageToOffer(): string | null {
 
 export async function chooseLanguage(language: string): Promise<void> {
   const isOther = language !== pageLanguage();
-  if (isOther && !(await canLoad(language))) return useHasMissingPart.setState(true);
+  if (isOther && !(await canLoad(language))) return reportMissingPart();
   writeSetting(LANGUAGE_SETTING, language);
   if (!isOther) return;
   handOver(recordOf(useActivity.getState()));

@@ -2,9 +2,9 @@
 
 import type { ObjectRef } from '../../protocol/events.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { useSidePanel } from '../state/side-panel.ts';
+import { chooseInspectorTab } from '../state/side-panel.ts';
 
 export function openWhy(subject: ObjectRef): void {
-  useSidePanel.setState({ inspectorTab: 'why' });
+  chooseInspectorTab('why');
   useCluster.getState().select(subject);
 }

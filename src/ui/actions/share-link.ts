@@ -7,7 +7,7 @@ import type { SessionSource } from '../../protocol/worker-messages.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { closeDialog, openDialog, useDialog } from '../state/dialog.ts';
 import { firstPaint } from '../state/first-paint.ts';
-import { useOpening } from '../state/opening.ts';
+import { reportOpened, setSessionFailure, showAutosaveNotice, useOpening } from '../state/opening.ts';
 import { assignmentInUrl, sessionInUrl, sheetInUrl, urlWithSession } from '../state/requested-session.ts';
 import { viewNamed } from '../state/views.ts';
 import { call, onSession } from '../state/worker-client.ts';
@@ -42,7 +42,7 @@ function sheetOf(session: SharedSession): unknown {
 export function startSharing(): void {
   onSession(({ failure, lens: view, marks, kept: outcome, replay, rescued = [], cancelled, keepsCluster }) => {
     const source = cancelled && standsAlone(cancelled) ? cancelled : null;
-    useOpening.setState({
+    reportOpened({
       replay: replay?.match === 'different' || replay?.match === 'unverified' ? replay : null,
       rescuedFiles: rescued,
       cancelled: cancelled ? { source } : null,
@@ -53,14 +53,14 @@ export function startSharing(): void {
     if (marks) importBookmarks(marks);
     // The branch of a link or file was its author's doing.
     if (marks && !outcome) useCluster.getState().quietBranch();
-    if (outcome) useOpening.setState({ autosaveNotice: outcome });
+    if (outcome) showAutosaveNotice(outcome);
     if (outcome?.is === 'here') importBookmarks(outcome.view.marks ?? []);
     if (cancelled) return;
     if (failure === null && !outcome) closeFailureReport();
     const linked = outcome && useCluster.getState().sessionNumber <= 1 ? linkedView() : undefined;
     if (failure !== null) {
       openDialog('share');
-      useOpening.setState({ sessionFailure: failure });
+      setSessionFailure(failure);
     } else useCluster.getState().setView(linked ?? viewNamed(view) ?? useCluster.getState().view);
   });
   // By then the last cluster is restored, and it is known whether the page watches a real swarm.
@@ -70,7 +70,7 @@ export function startSharing(): void {
 /** The report is about earlier saved work, and would be taken for that which has just opened. */
 function closeFailureReport(): void {
   if (useOpening.getState().sessionFailure === '') return;
-  useOpening.setState({ sessionFailure: '' });
+  setSessionFailure('');
   if (useDialog.getState().dialog === 'share') closeDialog();
 }
 

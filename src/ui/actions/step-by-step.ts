@@ -5,19 +5,19 @@ import { firstTriggerOf } from '../../protocol/story.ts';
 import { beatsShown, useCluster } from '../state/cluster-store.ts';
 import { useGuide } from '../state/guide.ts';
 import { afterSetup } from '../state/setup-hold.ts';
-import { useStories } from '../state/stories.ts';
+import { noteStepByDecision, noteStepByStep, useStories } from '../state/stories.ts';
 import { call, send } from '../state/worker-client.ts';
 import { lookAt, setPlaying } from './time-control.ts';
 
 /** Sets the mode for a lesson, a presentation or an export. Time that stands still stays so. */
 export function setStepByStep(stepByStep: boolean): void {
-  useStories.setState({ stepByStep });
+  noteStepByStep(stepByStep);
   send({ type: 'time', stepByStep });
 }
 
 /** Pauses only at a story's decisions. Switching that off at one of its pauses plays on, because its button disappears. */
 export function setStepByDecision(stepByDecision: boolean): void {
-  useStories.setState({ stepByDecision });
+  noteStepByDecision(stepByDecision);
   send({ type: 'time', stepByDecision, endsStepPause: !stepByDecision && !useStories.getState().stepByStep });
 }
 

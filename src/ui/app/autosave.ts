@@ -10,7 +10,7 @@ import { HOME_CLUSTER_KEY, LAST_CLUSTER_KEY } from '../state/activity/first-reco
 import { useClusterOwner } from '../state/cluster-owner.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { storeUntil } from '../state/first-paint.ts';
-import { useOpening } from '../state/opening.ts';
+import { setSaveFailure, showAutosaveNotice, useOpening } from '../state/opening.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
 import { hasUnsavedWork, protectWork } from '../state/unsaved-work.ts';
 import { call, onCommandRun, onMessage, send, type WorkerConnection } from '../state/worker-client.ts';
@@ -28,10 +28,10 @@ export async function startAutosave(link: WorkerConnection): Promise<void> {
   onMessage('kept', ({ id, actedAt, hasUnsaved }) => {
     written = { id, actedAt };
     update();
-    if (!hasUnsaved) useOpening.setState({ saveFailure: null });
+    if (!hasUnsaved) setSaveFailure(null);
   });
-  onMessage('kept-failed', ({ why, isFull }) => useOpening.setState({ saveFailure: { why, isFull } }));
-  onMessage('history-full', () => useOpening.setState({ autosaveNotice: { is: 'history full' } }));
+  onMessage('kept-failed', ({ why, isFull }) => setSaveFailure({ why, isFull }));
+  onMessage('history-full', () => showAutosaveNotice({ is: 'history full' }));
   await storeUntil(() => useCluster.getState().snapshot !== null);
   useCluster.subscribe(({ view }, before) => view !== before.view && update());
   for (const store of [useActivity, useBookmarks, useClusterOwner]) store.subscribe(update);
@@ -41,7 +41,7 @@ export async function startAutosave(link: WorkerConnection): Promise<void> {
   addEventListener('beforeunload', () => send({ type: 'save-now' }));
   protectWork(() => useOpening.getState().saveFailure !== null);
   onCommandRun(() => void askForPersistentStorage());
-  if (besideNewer) useOpening.setState({ autosaveNotice: { is: 'beside newer' } });
+  if (besideNewer) showAutosaveNotice({ is: 'beside newer' });
 }
 
 /**

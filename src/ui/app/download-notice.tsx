@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { CloseButton } from '../components/button.tsx';
-import { ReloadButton, useHasMissingPart } from '../components/lazy.tsx';
+import { dismissMissingPart, ReloadButton, useHasMissingPart } from '../components/lazy.tsx';
 import { floatingCard } from '../components/surfaces.ts';
 import { useOpening } from '../state/opening.ts';
 
@@ -21,7 +21,7 @@ export function DownloadNotice(): JSX.Element | null {
       </div>
       {!isWaiting && (
         // A tooltip is a part that may be missing.
-        <CloseButton aria-label={t`Dismiss`} tooltip="" onClick={() => useHasMissingPart.setState(false)} />
+        <CloseButton aria-label={t`Dismiss`} tooltip="" onClick={dismissMissingPart} />
       )}
     </div>
   );

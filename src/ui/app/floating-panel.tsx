@@ -11,7 +11,7 @@ import { floatingCard } from '../components/surfaces.ts';
 import { useListBox } from '../features/problems/list-state.ts';
 import { type ClusterState, useCluster } from '../state/cluster-store.ts';
 import { useFailureTest } from '../state/failure-test.ts';
-import { useSidePanel } from '../state/side-panel.ts';
+import { resizeInspector, useSidePanel } from '../state/side-panel.ts';
 import { usePanelPlace } from '../views/panel-place.ts';
 import { SidePanel } from './lazy-parts.ts';
 
@@ -45,7 +45,7 @@ export function FloatingPanel(): JSX.Element {
         value={width}
         min={LEAST_WIDTH}
         max={720}
-        onChange={(inspectorWidth) => useSidePanel.setState({ inspectorWidth })}
+        onChange={resizeInspector}
         className={isLeft ? '-right-1' : 'left-0'}
       />
       {/* A list of events ignores the size of its rows, which here has to count. In little room, the inspector scrolls as a whole. */}

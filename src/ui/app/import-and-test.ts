@@ -7,7 +7,14 @@ import type { Problem } from '../../protocol/failure-test.ts';
 import { openFailureTest, reportingErrors, runFailureTest } from '../actions/failure-test.ts';
 import { useEditors } from '../features/terminal/editor/open-editors.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { type AppliedFix, useFailureTest } from '../state/failure-test.ts';
+import {
+  type AppliedFix,
+  beginReimport,
+  carryOverFixes,
+  endReimport,
+  setTestError,
+  useFailureTest,
+} from '../state/failure-test.ts';
 import { call } from '../state/worker-client.ts';
 import { openPlan, readPlanAgain, useLastImport } from './new-cluster/open-plan.ts';
 
@@ -58,7 +65,7 @@ async function importAndTest(prepare: (applied: readonly AppliedFix[]) => Promis
   if (useFailureTest.getState().isImporting) return;
   let { start, sessionNumber } = useCluster.getState();
   const isReplaced = (): boolean => useCluster.getState().sessionNumber !== sessionNumber;
-  useFailureTest.setState({ isImporting: true, error: '' });
+  beginReimport();
   await reportingErrors(async () => {
     const { files, applied, guard } = await prepare(useFailureTest.getState().applied);
     const plan = await readPlanAgain(start!, {}, files);
@@ -70,14 +77,13 @@ async function importAndTest(prepare: (applied: readonly AppliedFix[]) => Promis
     await openPlan(plan, notes, host);
     // Every new cluster resets the test's state, and only this one takes over the fixes.
     sessionNumber = useCluster.getState().sessionNumber;
-    useFailureTest.setState({ isImporting: true, applied });
+    carryOverFixes(applied);
     openFailureTest();
     const end = await useFailureTest.getState().deployment;
-    if (end !== 0 && !isReplaced())
-      useFailureTest.setState({ error: t`The stack was not deployed. The terminal shows why.` });
+    if (end !== 0 && !isReplaced()) setTestError(t`The stack was not deployed. The terminal shows why.`);
   });
   if (isReplaced()) return;
-  useFailureTest.setState({ isImporting: false });
+  endReimport();
   const { isOpen, error } = useFailureTest.getState();
   if (isOpen && !error) await runFailureTest();
 }

@@ -6,7 +6,7 @@ import { lazyWithRetry } from '../components/lazy.tsx';
 import Inspector from '../features/inspector/inspector.tsx';
 import { History } from '../features/timeline/history.tsx';
 import { useCluster } from '../state/cluster-store.ts';
-import { useSidePanel } from '../state/side-panel.ts';
+import { setHistoryOpen, useSidePanel } from '../state/side-panel.ts';
 import { Unavailable } from './unavailable.tsx';
 
 const FailureTestColumn = lazyWithRetry(() => import('./failure-test-column.tsx'));
@@ -27,7 +27,7 @@ export default function SidePanel({ isPermanent = false, canCompare = true }: Si
   if (!isInspecting && !historyOpen) return <FailureTestColumn />;
   const close = () => {
     if (isInspecting) return useCluster.getState().select(null);
-    useSidePanel.setState({ historyOpen: false });
+    setHistoryOpen(false);
     document.getElementById('history-button')?.focus();
   };
   return (

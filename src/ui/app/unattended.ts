@@ -2,7 +2,7 @@
 import { embeddedIn } from '../actions/requested-view.ts';
 import { setPlaying } from '../actions/time-control.ts';
 import { onNewSession, useCluster, wantedTime } from '../state/cluster-store.ts';
-import { useOpening } from '../state/opening.ts';
+import { setUnattended, useOpening } from '../state/opening.ts';
 import { hasOwnWorker } from '../state/worker-client.ts';
 
 const UNATTENDED_MINUTES = 30;
@@ -30,12 +30,12 @@ export function pauseWhenUnattended(): void {
   useCluster.subscribe(({ time }, before) => {
     if (!time.playing || before.time.playing) return;
     attend();
-    if (useOpening.getState().wasUnattended) useOpening.setState({ wasUnattended: false });
+    if (useOpening.getState().wasUnattended) setUnattended(false);
   });
   setInterval(() => {
     if (isScripted || !wantedTime(useCluster.getState()).playing) return;
     if (++checks * CHECK_MS < UNATTENDED_MINUTES * 60_000) return;
     setPlaying(false);
-    useOpening.setState({ wasUnattended: true });
+    setUnattended(true);
   }, CHECK_MS);
 }

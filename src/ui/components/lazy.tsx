@@ -69,6 +69,9 @@ export function lazyAfter<Props extends object>(
 /** A part has failed to load since the notice of that was last dismissed. */
 export const useHasMissingPart = create<boolean>()(() => false);
 
+export const reportMissingPart = (): void => useHasMissingPart.setState(true);
+export const dismissMissingPart = (): void => useHasMissingPart.setState(false);
+
 /**
  * Replaces a part that could not be loaded. An unreachable host fails many at once, so they share the page's notice. A
  * dialog covers that notice, and shows the failure itself. Browsers may cache a failure until the page is reloaded.
@@ -78,7 +81,7 @@ function LoadFailure() {
   const [isInDialog, setIsInDialog] = useState(false);
   useEffect(() => {
     if (place.current?.closest('dialog, [role="dialog"]')) setIsInDialog(true);
-    else useHasMissingPart.setState(true);
+    else reportMissingPart();
   }, []);
   return (
     <div ref={place} data-load-failure hidden={!isInDialog}>

@@ -9,3 +9,5 @@ export function openPage(url: string): void {
   showTab('browser');
   useAskedPage.setState({ url });
 }
+
+export const forgetAskedPage = (): void => useAskedPage.setState({ url: null });

@@ -3,3 +3,5 @@ import { create } from 'zustand';
 import type { LessonPanel } from '../../course/format/lesson.ts';
 
 export const useAskedPanels = create<{ panels: readonly LessonPanel[] | null }>()(() => ({ panels: null }));
+
+export const askForPanels = (panels: readonly LessonPanel[] | null): void => useAskedPanels.setState({ panels });

@@ -6,7 +6,7 @@
 import { create } from 'zustand';
 import { defaultScenario } from '../../content/scenarios/scenarios.ts';
 import { studentOf } from '../../protocol/autosave.ts';
-import { useActivity } from './activity/activity.ts';
+import { setReplacedClusters } from './activity/activity.ts';
 import { onNewSession } from './cluster-store.ts';
 import { onSettingFromOtherTab, readSetting, writeSetting } from './settings.ts';
 import { call, hasOwnWorker, loadScenario, onSession } from './worker-client.ts';
@@ -33,6 +33,8 @@ export function isAbsent(student: string | null, { absent, deleted } = useCluste
   return student !== null && [...absent, ...deleted].includes(student);
 }
 
+export const assignCluster = (student: string | null): void => useClusterOwner.setState({ student });
+
 export function setAbsentStudents(absent: readonly string[]): void {
   if (absent.join() === useClusterOwner.getState().absent.join()) return;
   writeSetting(setting, absent.join(' '));
@@ -46,7 +48,7 @@ export function putClusterAway(): Promise<void> {
   replacing ??= loadScenario(defaultScenario, { clients: true }).finally(() => {
     replacing = null;
     // Undo must not bring it back.
-    useActivity.setState({ replaced: [] });
+    setReplacedClusters([]);
   });
   return replacing;
 }
@@ -61,10 +63,10 @@ export async function deleteClustersOf(students: readonly string[]): Promise<voi
     if (!elsewhere) await call({ call: 'kept', ask: { drop: id } });
 }
 
-onNewSession(() => useClusterOwner.setState({ student: null }));
+onNewSession(() => assignCluster(null));
 
 onSession(({ kept }) => {
-  if (kept?.is === 'here') useClusterOwner.setState({ student: studentOf(kept.view) });
+  if (kept?.is === 'here') assignCluster(studentOf(kept.view));
 });
 
 // Another tab has changed the student, or this one has restored an earlier student's cluster.

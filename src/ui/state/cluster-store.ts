@@ -183,6 +183,19 @@ const actions = {
     set((state) => ({ branches, branch, eventsVersion: state.eventsVersion + 1 }));
   },
   quietBranch: (): void => set(({ quietBranches, branch }) => ({ quietBranches: [...quietBranches, branch] })),
+  setEntry: (entry: string | null): void => set({ entry }),
+  setTerminalWaits: (terminalWaits: TerminalWaits): void => set({ terminalWaits }),
+  setPastActions: (pastActions: readonly PastAction[]): void => set({ pastActions }),
+  setOutages: (outages: readonly OutageSpan[]): void => set({ outages }),
+  /** Replaces the beats that follow the first `keep`. */
+  replaceBeats: (keep: number, later: readonly Beat[]): void =>
+    set(({ beats }) => ({ beats: [...beats.slice(0, keep), ...later] })),
+  /** A command has run, which the next snapshot has yet to report. */
+  noteRan: (serial: number, runningSince: UndoState['runningSince']): void =>
+    set((state) => ({ actions: { ...state.actions, serial, runningSince } })),
+  /** Shows what was last known of a watched swarm that sends no more snapshots. */
+  showStale: (snapshot: Snapshot): void => set({ snapshot }),
+  setStepped: (isStepped: boolean): void => set({ isStepped }),
   setStops: (stops: readonly string[]): void => set({ stops }),
   stoppedAt: (condition: string, event: TraceEvent): void =>
     set({ stopped: { condition, event }, selection: `event:${event.id}`, isInspecting: true }),

@@ -9,7 +9,7 @@ import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { CompareWith } from '../../protocol/worker-messages.ts';
 import { unlessAborted } from './abortable.ts';
-import { settleActivity, useActivity } from './activity/activity.ts';
+import { nameActivity, settleActivity, useActivity } from './activity/activity.ts';
 import { atActivityEnd, continueInCopy, duringActivity, enterActivity, leaveActivity } from './activity/switching.ts';
 import { type ClusterState, isPast, useCluster } from './cluster-store.ts';
 import type { Comparison, Move } from './comparison-plan.ts';
@@ -72,6 +72,8 @@ export const useComparison = create<ComparisonState>()(() => ({
 
 const set = useComparison.setState;
 
+export const showSide = (shownSide: ComparisonState['shownSide']): void => set({ shownSide });
+
 type Plan = Omit<Comparison, 'id'> & { id?: string };
 
 /** Starts a comparison as the page's activity. Resolves to false and sets `failure` if it cannot. */
@@ -99,7 +101,7 @@ export async function compare(plan: Plan): Promise<boolean> {
 export async function resumeComparison(plan: Plan, both: boolean): Promise<boolean> {
   const { signal } = useActivity.getState();
   atActivityEnd(endComparison);
-  useActivity.setState({ title: plan.title });
+  nameActivity(plan.title);
   const isResumed = await connect(plan, 'branch' in plan.with ? plan.with : { autosaved: true }, both);
   return isResumed || signal.aborted;
 }
@@ -146,7 +148,7 @@ function ofBranches(branch: number, id: number): Omit<Comparison, 'id'> {
 useComparison.subscribe(({ active, both }, before) => {
   const hasChanged = active?.title !== before.active?.title || both !== before.both;
   if (!active || !hasChanged) return;
-  useActivity.setState({ title: active.title });
+  nameActivity(active.title);
   settleActivity({ activity: { kind: 'comparison', preset: active.id ?? '', plan: active, both } });
 });
 

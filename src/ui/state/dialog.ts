@@ -47,3 +47,5 @@ export const openDialog = (dialog: DialogId, failure = ''): void => useDialog.se
 export const openForm = (form: FormRequest): void => useDialog.setState({ dialog: 'form', form });
 
 export const closeDialog = (): void => useDialog.setState({ dialog: null });
+
+export const clearDialogFailure = (): void => useDialog.setState({ failure: '' });

@@ -1,4 +1,4 @@
-/** The failure test's panel and its report. The first screen reads this; `actions/failure-test.ts`, which loads later, writes it. */
+/** The failure test's panel and its report. The first screen reads this; `actions/failure-test.ts`, which loads later, runs the test. */
 import { create } from 'zustand';
 import type { FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
 import type { ProblemId } from '../../protocol/stack-problems.ts';
@@ -49,3 +49,40 @@ export const useFailureTest = create<FailureTestState>()(() => ({
   applied: [],
   error: '',
 }));
+
+const set = useFailureTest.setState;
+
+export const openTestPanel = (): void => set({ isOpen: true });
+export const closeTestPanel = (): void => set({ isOpen: false, error: '' });
+export const selectProblem = (selected: ProblemId): void => set({ selected });
+export const setTestError = (error: string): void => set({ error });
+export const resetFailureTest = (): void => set(useFailureTest.getInitialState());
+
+export const noteDeployment = (deployment: Promise<CommandEnd> | null): void => set({ deployment });
+export const beginTest = (): void => set({ progress: { done: 0, total: 0, title: '' }, error: '' });
+export const endTest = (): void => set({ progress: null });
+
+/** A served cluster may be tested by another page, whose progress is ignored. */
+export function noteTestProgress(progress: FailureTestProgress): void {
+  if (useFailureTest.getState().progress) set({ progress });
+}
+
+/** Closes the panel if it has neither a report nor a fix to undo. */
+export function closeEmptyTestPanel(): void {
+  set(({ isOpen, result, applied }) => ({ isOpen: isOpen && (result !== null || applied.length > 0) }));
+}
+
+export function showTestReport(report: FailureReport, branch: number): void {
+  set({ result: { report, branch, isOutdated: false, watched: {} }, selected: report.problems[0]?.id ?? null });
+}
+
+export function noteWatchedExperiment(branch: number, id: string): void {
+  set(({ result }) => ({ result: result && { ...result, watched: { ...result.watched, [branch]: id } } }));
+}
+
+export const markReportOutdated = (): void =>
+  set(({ result }) => ({ result: result && { ...result, isOutdated: true } }));
+
+export const beginReimport = (): void => set({ isImporting: true, error: '' });
+export const carryOverFixes = (applied: readonly AppliedFix[]): void => set({ isImporting: true, applied });
+export const endReimport = (): void => set({ isImporting: false });

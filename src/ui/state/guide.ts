@@ -33,6 +33,25 @@ export const useGuide = create<GuideState>()(() => ({
   watchingRun: false,
 }));
 
+export const setEditingLesson = (editingLesson: boolean): void => useGuide.setState({ editingLesson });
+export const setWatchingRun = (watchingRun: boolean): void => useGuide.setState({ watchingRun });
+export const offerSnippets = (snippets: readonly string[]): void => useGuide.setState({ snippets });
+export const noteStepBegan = (stepBeganAt: number | null): void => useGuide.setState({ stepBeganAt });
+
+export function limitUndo(undoFloor: number, setupEnd: number): void {
+  const known = useGuide.getState();
+  if (undoFloor !== known.undoFloor || setupEnd !== known.setupEnd) useGuide.setState({ undoFloor, setupEnd });
+}
+
+/** The figure of a lesson's page shows one step, of which nothing can be undone. */
+export function beginFigureStep(stepBeganAt: number): void {
+  useGuide.setState({ stepBeganAt, undoFloor: Number.MAX_SAFE_INTEGER });
+}
+
+export const showOnStage = (stage: 'scene' | 'slide'): void => useGuide.setState({ stage });
+export const drawRequestsFrom = (requestsFrom: number): void => useGuide.setState({ requestsFrom });
+export const clearStage = (): void => useGuide.setState({ stage: null, requestsFrom: 0 });
+
 /** The column of a lesson also holds the lesson editor. */
 export function useHasLessonColumn(): boolean {
   const isEditing = useGuide((state) => state.editingLesson);

@@ -11,6 +11,9 @@ interface HiddenParts {
 
 export const useHiddenParts = create<HiddenParts>()(() => ({ hidden: [], isSidebarSpare: false }));
 
+export const hidePageParts = (hidden: readonly PagePart[]): void => useHiddenParts.setState({ hidden });
+export const setSidebarSpare = (isSidebarSpare: boolean): void => useHiddenParts.setState({ isSidebarSpare });
+
 useHiddenParts.subscribe(({ hidden }) => {
   document.documentElement.dataset.hidden = hidden.join(' ');
 });

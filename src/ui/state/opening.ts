@@ -50,3 +50,27 @@ export const useOpening = create<OpeningState>()(() => ({
 /** Returns true while the page shows the progress of saved work that it opens. */
 export const showsReplay = ({ opening } = useOpening.getState()): boolean =>
   opening?.from === 'session' || opening?.from === 'kept';
+
+const set = useOpening.setState;
+
+export const noteOpening = (opening: OpeningWorld | null): void => set({ opening });
+export const setWaitingForCode = (isWaitingForCode: boolean): void => set({ isWaitingForCode });
+export const setSaveFailure = (saveFailure: SaveFailure | null): void => set({ saveFailure });
+export const setSessionFailure = (sessionFailure: string): void => set({ sessionFailure });
+export const setUnattended = (wasUnattended: boolean): void => set({ wasUnattended });
+
+export function reportOpened(
+  outcome: Pick<OpeningState, 'replay' | 'rescuedFiles' | 'cancelled' | 'keptCluster'>,
+): void {
+  set(outcome);
+}
+
+export const showAutosaveNotice = (autosaveNotice: AutosaveNotice): void => set({ autosaveNotice });
+export const dismissAutosaveNotice = (): void => set({ autosaveNotice: null });
+export const dismissReplayNotice = (): void => set({ replay: null });
+export const dismissCancelledNotice = (): void => set({ cancelled: null });
+
+/** Dismisses the notices about a cluster that has been replaced. */
+export function dismissClusterNotices(): void {
+  set({ autosaveNotice: null, replay: null, cancelled: null, wasUnattended: false });
+}

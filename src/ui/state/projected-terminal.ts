@@ -25,6 +25,19 @@ export const useProjectedTerminal = create<ProjectedTerminalState>()(() => ({
 /** Returns the size of the type in pixels: 18 at 1024x768, and 29 at 1920x1080. */
 export const projectedTypeSize = (): number => Math.round(Math.max(13, Math.min(innerWidth / 56, innerHeight / 37)));
 
+export const beginProjecting = (): void => useProjectedTerminal.setState({ isShown: true });
+export const endProjecting = (): void => useProjectedTerminal.setState({ isShown: false, isTyping: false, height: 0 });
+
+export function projectStep(stepHosts: readonly string[] | null, proof: string | null): void {
+  useProjectedTerminal.setState({ stepHosts, proof });
+}
+
+export function noteProjectedHeight(height: number): void {
+  if (height !== useProjectedTerminal.getState().height) useProjectedTerminal.setState({ height });
+}
+
+export const openPrompt = (): void => useProjectedTerminal.setState({ isTyping: true });
+
 /** Gives the keys back to the presentation. */
 export function stopTyping(): void {
   if (!useProjectedTerminal.getState().isTyping) return;

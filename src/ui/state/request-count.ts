@@ -9,6 +9,8 @@ type StepCount = Record<Field | 'began', number>;
 
 export const useStepCount = create<{ step: StepCount | null }>()(() => ({ step: null }));
 
+export const showStepCount = (step: StepCount | null): void => useStepCount.setState({ step });
+
 /** A change of the rate replaces the clients' load, so only its `overall` reaches back to the start. */
 export const requestTotal = (snapshot: Snapshot | null, field: Field): number =>
   snapshot?.network?.loads.reduce(

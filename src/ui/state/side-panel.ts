@@ -31,3 +31,12 @@ export function showHistory(eventText = ''): void {
   useSidePanel.setState({ historyOpen: true, eventText });
   expandPanel('inspector');
 }
+
+/** Unlike `showHistory`, this keeps the selection and the search. */
+export const setHistoryOpen = (historyOpen: boolean): void => useSidePanel.setState({ historyOpen });
+export const searchEvents = (eventText: string): void => useSidePanel.setState({ eventText });
+export const showRoutineEvents = (showsRoutine: boolean): void => useSidePanel.setState({ showsRoutine });
+export const unfoldInHistory = (unfolded: SidePanelState['unfolded']): void => useSidePanel.setState({ unfolded });
+
+export const chooseInspectorTab = (inspectorTab: InspectorTab): void => useSidePanel.setState({ inspectorTab });
+export const resizeInspector = (inspectorWidth: number | null): void => useSidePanel.setState({ inspectorWidth });

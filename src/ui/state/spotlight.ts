@@ -9,3 +9,9 @@ interface SpotlightState {
 }
 
 export const useSpotlight = create<SpotlightState>()(() => ({ names: [], pointed: null }));
+
+export const spotlightObjects = (names: readonly string[]): void => useSpotlight.setState({ names });
+export const pointAtName = (pointed: string | null): void => useSpotlight.setState({ pointed });
+
+/** A lesson's step brings a new text, so no name has the pointer. */
+export const spotlightStep = (names: readonly string[]): void => useSpotlight.setState({ names, pointed: null });

@@ -1,6 +1,6 @@
 /** Reads the work that this browser has saved, and tells autosave which changes are the user's. */
 import type { AutosaveSummary } from '../../protocol/autosave.ts';
-import { useActivity } from './activity/activity.ts';
+import { setScripted, useActivity } from './activity/activity.ts';
 import { isAutosaved, LAST_CLUSTER_KEY } from './activity/first-record.ts';
 import { isAbsent } from './cluster-owner.ts';
 import { useCluster } from './cluster-store.ts';
@@ -23,6 +23,6 @@ export function noteUserWork(): void {
 /** Runs the actions with which an activity opens. They do not count as the user's work. */
 export async function asScripted(actions: () => Promise<unknown>): Promise<void> {
   const { signal } = useActivity.getState();
-  useActivity.setState({ isScripted: true });
-  await actions().finally(() => signal.aborted || useActivity.setState({ isScripted: false }));
+  setScripted(true);
+  await actions().finally(() => signal.aborted || setScripted(false));
 }

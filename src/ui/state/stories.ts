@@ -14,6 +14,10 @@ interface StoryState {
 
 export const useStories = create<StoryState>()(() => ({ stepByStep: false, stepByDecision: false, dismissed: null }));
 
+/** These record a mode for the page. `actions/step-by-step.ts` also tells the worker. */
+export const noteStepByStep = (stepByStep: boolean): void => useStories.setState({ stepByStep });
+export const noteStepByDecision = (stepByDecision: boolean): void => useStories.setState({ stepByDecision });
+
 /** Hides the recap of every story that began at or before this event. */
 export function dismissRecaps(upTo: EventId): void {
   useStories.setState({ dismissed: { history: historyKey(useCluster.getState()), upTo } });

@@ -38,3 +38,12 @@ export function toggleTool(tool: Tool): void {
   if (active !== tool && (view === 'application' || view === 'orchestration')) setView('cluster');
   useTools.setState({ tool: active === tool ? null : tool });
 }
+
+export const putToolAway = (): void => useTools.setState({ tool: null });
+
+/** Shows a link in the link panel. Null closes the panel. */
+export const chooseLink = (link: LinkChoice | null): void => useTools.setState({ link });
+
+export const attachMap = (move: ToolState['move']): void => useTools.setState({ move });
+export const noteMapView = (view: View): void => useTools.setState({ view });
+export const detachMap = (): void => useTools.setState({ move: null, view: wholeView });

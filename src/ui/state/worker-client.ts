@@ -7,7 +7,6 @@
 import type { ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import { type FirstWorld, unpackEvents } from '../../protocol/first-world.ts';
-import { NO_REQUESTS } from '../../protocol/request-history.ts';
 import type { Start } from '../../protocol/start.ts';
 import type {
   ComparisonMessage,
@@ -20,10 +19,10 @@ import type {
 import { type TimeRequest, useCluster } from './cluster-store.ts';
 import { takeCommandEnds } from './command-ends.ts';
 import { EVENT_CAP } from './event-log.ts';
-import { useFailureTest } from './failure-test.ts';
+import { noteTestProgress } from './failure-test.ts';
 import { provideClusterFor } from './first-cluster.ts';
-import { useOpening } from './opening.ts';
-import { useRequestHistory } from './request-history.ts';
+import { noteOpening, setWaitingForCode } from './opening.ts';
+import { clearRequests, replaceRequests } from './request-history.ts';
 import { isHeldForSetup } from './setup-hold.ts';
 import { snapshotPace } from './snapshot-pace.ts';
 import { expectGap } from './virtual-now.ts';
@@ -222,7 +221,7 @@ function receive(message: WorkerMessage): void {
       settle(message.id)?.reject(new Error(message.message));
       return;
     case 'world':
-      useRequestHistory.setState(NO_REQUESTS);
+      clearRequests();
       if (isAwaited(message)) return store.beginTime(message.time, message.entry);
       store.loadSession(message.snapshot, message.time, message.start, {
         entry: message.entry ?? null,
@@ -239,23 +238,15 @@ function receive(message: WorkerMessage): void {
       if (message.isQuiet) store.quietBranch();
       return;
     case 'terminal-waits':
-      useCluster.setState({ terminalWaits: message.waits });
-      return;
+      return store.setTerminalWaits(message.waits);
     case 'past-actions':
-      useCluster.setState({ pastActions: message.actions });
-      return;
+      return store.setPastActions(message.actions);
     case 'beats':
-      useCluster.setState(({ beats }) => ({ beats: [...beats.slice(0, message.keep), ...message.beats] }));
-      return;
+      return store.replaceBeats(message.keep, message.beats);
     case 'outages':
-      useCluster.setState({ outages: message.outages });
-      return;
+      return store.setOutages(message.outages);
     case 'requests':
-      useRequestHistory.setState(({ groups }) => ({
-        interval: message.interval,
-        groups: groups.slice(0, message.keep).concat(message.groups),
-      }));
-      return;
+      return replaceRequests(message.keep, message);
     case 'stopped':
       store.stoppedAt(message.condition, message.event);
       return;
@@ -265,24 +256,19 @@ function receive(message: WorkerMessage): void {
       return;
     }
     case 'entry':
-      useCluster.setState({ entry: message.id });
-      return;
+      return store.setEntry(message.id);
     case 'ran': {
       const { serial, runningSince = store.actions.runningSince } = message;
-      if (serial !== undefined) useCluster.setState({ actions: { ...store.actions, serial, runningSince } });
+      if (serial !== undefined) store.noteRan(serial, runningSince);
       for (const listener of commandListeners) listener(message.host, message.command);
       return;
     }
     case 'waiting-for-code':
-      useOpening.setState({ isWaitingForCode: message.isWaiting });
-      return;
+      return setWaitingForCode(message.isWaiting);
     case 'opening':
-      useOpening.setState({ opening: message.world });
-      return;
+      return noteOpening(message.world);
     case 'failure-test-progress':
-      // A served cluster may be tested by another page.
-      if (useFailureTest.getState().progress) useFailureTest.setState({ progress: message.progress });
-      return;
+      return noteTestProgress(message.progress);
     case 'terminal-line':
     case 'preview':
       // A preview is computed from the true state.

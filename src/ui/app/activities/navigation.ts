@@ -6,7 +6,13 @@ import { openLinkedAssignment, openSession } from '../../actions/share-link.ts';
 import { replacementOf } from '../../actions/undo.ts';
 import { useHasMissingPart } from '../../components/lazy.tsx';
 import { unlessAborted } from '../../state/abortable.ts';
-import { type ActivityState, settleActivity, useActivity } from '../../state/activity/activity.ts';
+import {
+  type ActivityState,
+  setReplacedClusters,
+  settleActivity,
+  uncoverCluster,
+  useActivity,
+} from '../../state/activity/activity.ts';
 import {
   enterHistory,
   type HistoryMove,
@@ -21,7 +27,7 @@ import { namesFile, type Opening } from '../../state/activity/what-opens.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { storeUntil } from '../../state/first-paint.ts';
-import { useOpening } from '../../state/opening.ts';
+import { dismissAutosaveNotice } from '../../state/opening.ts';
 import { sessionInUrl } from '../../state/requested-session.ts';
 import { servedSession } from '../../state/server-connection.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
@@ -51,7 +57,7 @@ export function startActivities(first: Opening): void {
     if (isArriving && activity.kind === 'free' && activity.homework && !namesFile(location))
       void reopenHomework(activity.homework);
   });
-  useHasMissingPart.subscribe(() => useActivity.setState({ hidesCluster: false }));
+  useHasMissingPart.subscribe(uncoverCluster);
   useCluster.subscribe((state, before) => state.sessionNumber !== before.sessionNumber && onCluster(state, before));
   onSession(onOpened);
   addEventListener('popstate', onPopState);
@@ -70,7 +76,7 @@ function begin({ record, from, followsAutosave }: Opening): Promise<void> {
   return duringActivity(async (signal) => {
     const opened = from && (await unlessAborted(signal, nextOpened()));
     const view = opened && viewIn(opened);
-    if (view && namesFile(location)) useOpening.setState({ autosaveNotice: null });
+    if (view && namesFile(location)) dismissAutosaveNotice();
     if (followsAutosave && view) return continueSaved(view, 'revisit');
     if (followsAutosave) enterHistory('revisit');
     if (view || !isFree) return runActivity(view);
@@ -154,7 +160,7 @@ function arrive(view: SavedView | null): void {
     return void continueSaved(view, isLink ? 'revisit' : 'push', wasFree ? left.cluster : left.home);
   // No scenario makes an imported stack again.
   if (!view && useCluster.getState().start?.imported) noteUserWork();
-  if (replacement) useActivity.setState({ replaced: [...left.replaced, replacement].slice(-MAX_REPLACED) });
+  if (replacement) setReplacedClusters([...left.replaced, replacement].slice(-MAX_REPLACED));
   settleActivity();
   enterHistory(isLink ? 'revisit' : wasFree ? 'replace' : 'push');
 }

@@ -2,7 +2,7 @@
 
 import { retrying } from '../../../lib/retry.ts';
 import { openSession } from '../../actions/share-link.ts';
-import { useHasMissingPart } from '../../components/lazy.tsx';
+import { reportMissingPart } from '../../components/lazy.tsx';
 import { unlessAborted } from '../../state/abortable.ts';
 import { settleActivity } from '../../state/activity/activity.ts';
 import { recordIn } from '../../state/activity/record.ts';
@@ -19,7 +19,7 @@ import { loadScenario } from '../../state/worker-client.ts';
  */
 async function loaded<Module>(signal: AbortSignal, load: () => Promise<Module>): Promise<Module | null> {
   const module = await retrying(load).catch(() => null);
-  if (!module) useHasMissingPart.setState(true);
+  if (!module) reportMissingPart();
   if (!module || !isFirstClusterDeferred()) await anyCluster();
   signal.throwIfAborted();
   return module;

@@ -13,7 +13,7 @@ import { Differences } from './differences.tsx';
 import { FormFooter } from './form-footer.tsx';
 import { FormingDialog } from './forming-dialog.tsx';
 import { InferredCallList } from './inferred-call-list.tsx';
-import { openPlan, readPlanAgain, useLastImport } from './open-plan.ts';
+import { markImportSeen, openPlan, readPlanAgain, useLastImport } from './open-plan.ts';
 
 /** The values that are typed and not applied yet. They outlive the dialog, but not their scenario. */
 const useDraft = create<{ of: Start | null; choices: Choices }>()(() => ({ of: null, choices: {} }));
@@ -26,7 +26,7 @@ export default function AssumptionsDialog(): JSX.Element {
   const [failure, setFailure] = useState('');
   const [isApplying, setApplying] = useState(false);
   const isCancelled = useRef(false);
-  useEffect(() => useLastImport.setState({ isUnseen: false }), []);
+  useEffect(markImportSeen, []);
   const { name, assumptions = [] } = start?.imported ?? {};
   const { notes = [], host } = last ?? {};
   const close = (): void => {

@@ -12,7 +12,16 @@ import { useDialog } from '../../state/dialog.ts';
 import { AssumptionList } from './assumption-list.tsx';
 import { Differences } from './differences.tsx';
 import { FormFooter } from './form-footer.tsx';
-import { backToOpen, chooseMerging, chooseStack, confirmImport, type Source, useImport } from './import-state.ts';
+import {
+  backToOpen,
+  chooseAssumptions,
+  chooseMerging,
+  chooseStack,
+  confirmImport,
+  renameStack,
+  type Source,
+  useImport,
+} from './import-state.ts';
 import { useOpen } from './open-state.ts';
 
 export function ImportForm(): JSX.Element {
@@ -105,7 +114,7 @@ function NameField(): JSX.Element | null {
         spellCheck={false}
         aria-describedby={hintId}
         value={name}
-        onChange={({ target }) => useImport.setState({ stackName: target.value })}
+        onChange={({ target }) => renameStack(target.value)}
         className={`${fieldClass} h-8 w-64 max-w-full font-mono phone:h-11`}
       />
       <p id={hintId} className="w-full text-small text-t2 wrap-anywhere">
@@ -130,11 +139,7 @@ function Review({ plan: { start, notes, leftOut } }: { plan: ImportPlan }): JSX.
             : t`Its files contain everything that it needs.`}
         </p>
       )}
-      <AssumptionList
-        assumptions={assumptions}
-        choices={choices}
-        onChange={(changed) => useImport.setState({ choices: changed })}
-      />
+      <AssumptionList assumptions={assumptions} choices={choices} onChange={chooseAssumptions} />
       {leftOut && <LeftOutList leftOut={leftOut} />}
       {notes.length > 0 && <Differences notes={notes} className="border-t border-line pt-2" />}
     </>

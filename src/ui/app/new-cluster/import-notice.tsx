@@ -5,7 +5,7 @@ import { Button, CloseButton } from '../../components/button.tsx';
 import { noticeCard } from '../../components/notice-card.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
-import { useLastImport } from './open-plan.ts';
+import { markImportSeen, useLastImport } from './open-plan.ts';
 
 export default function ImportNotice(): JSX.Element | null {
   const { sessionNumber, isUnseen, host, notes } = useLastImport();
@@ -23,7 +23,7 @@ export default function ImportNotice(): JSX.Element | null {
           plural(differences, { one: '# thing differs in the simulator.', other: '# things differ in the simulator.' })}
       </p>
       <Button aria-haspopup="dialog" onClick={() => openDialog('assumptions')}>{t`Review`}</Button>
-      <CloseButton aria-label={t`Dismiss`} onClick={() => useLastImport.setState({ isUnseen: false })} />
+      <CloseButton aria-label={t`Dismiss`} onClick={markImportSeen} />
     </aside>
   );
 }

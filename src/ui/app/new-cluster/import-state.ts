@@ -10,7 +10,7 @@ import { servedSession } from '../../state/server-connection.ts';
 import type { Choices } from './assumption-list.tsx';
 import { fetchStack } from './fetch-stack.ts';
 import { openPlan, readPlan } from './open-plan.ts';
-import { cancelStep, run, useOpen } from './open-state.ts';
+import { cancelStep, enterOpenText, run, showOpenProgress } from './open-state.ts';
 
 /** Files that were chosen, dropped or fetched. */
 export interface Source {
@@ -86,7 +86,7 @@ function request(): ImportRequest {
 
 async function review(signal: AbortSignal): Promise<ImportPlan> {
   set(unplanned);
-  useOpen.setState({ activity: t`Trying it on a separate cluster…` });
+  showOpenProgress(t`Trying it on a separate cluster…`);
   const plan = await readPlan(request());
   signal.throwIfAborted();
   return plan;
@@ -129,6 +129,9 @@ export async function importFiles(read: ReadFiles, text: string, signal: AbortSi
 
 const reviewAgain = (): Promise<void> => run('', (signal) => review(signal).then(show));
 
+export const renameStack = (stackName: string): void => set({ stackName });
+export const chooseAssumptions = (choices: Choices): void => set({ choices });
+
 export function chooseStack(stack: number): Promise<void> {
   set({ stack, merges: !get().source?.stacks[stack]?.slice(1).some(isOverrideName) });
   return reviewAgain();
@@ -160,7 +163,7 @@ export async function importLinkedStack(): Promise<void> {
   // A query string decodes a plus in the address as a space.
   const addresses = wanted.getAll('stack').map((address) => address.trim().replaceAll(' ', '+'));
   if (addresses.length === 0) return;
-  useOpen.setState({ text: addresses.join(' ') });
+  enterOpenText(addresses.join(' '));
   await run(t`Fetching the stack…`, async (signal) => {
     const plan = await fetchAndReview(addresses, wanted.get('stack_name'), signal);
     if (servedSession() !== null) return show(plan);

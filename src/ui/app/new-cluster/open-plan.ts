@@ -7,7 +7,7 @@ import { requestOf } from '../../../stacks/docker-output/request-of.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { endOf } from '../../state/command-ends.ts';
 import { keepLowUntil } from '../../state/dock.ts';
-import { useFailureTest } from '../../state/failure-test.ts';
+import { noteDeployment } from '../../state/failure-test.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { call, loadScenario } from '../../state/worker-client.ts';
 
@@ -30,6 +30,8 @@ export const useLastImport = create<LastImport>()(() => ({
   isUnseen: false,
   spareFiles: {},
 }));
+
+export const markImportSeen = (): void => useLastImport.setState({ isUnseen: false });
 
 export const readPlan = async (request: ImportRequest): Promise<ImportPlan> =>
   (await call({ call: 'read-import', ...request, plansClients: true })).plan;
@@ -56,7 +58,7 @@ export async function openPlan(
   await loadScenario(start, { clients: web ? { web } : false });
   if (command) {
     const deployment = endOf(start.hosts[0]!.name, command);
-    useFailureTest.setState({ deployment });
+    noteDeployment(deployment);
     keepLowUntil(deployment);
     typeCommand(start.hosts[0]!.name, command);
   }

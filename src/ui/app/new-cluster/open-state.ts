@@ -1,6 +1,6 @@
 /** The state of the Open dialog, which does one thing at a time. Its text outlives it, so that no refusal loses any typing. */
 import { create } from 'zustand';
-import { openDialog, useDialog } from '../../state/dialog.ts';
+import { clearDialogFailure, openDialog } from '../../state/dialog.ts';
 
 /** Rejects with a message for the user. Gives false if nothing has opened yet. */
 export type Step = (signal: AbortSignal) => unknown;
@@ -23,6 +23,10 @@ interface OpenState {
 const idle = { question: null, activity: '', outcome: '' };
 export const useOpen = create<OpenState>()(() => ({ ...idle, text: '' }));
 
+export const enterOpenText = (text: string): void => useOpen.setState({ text });
+export const showOpenProgress = (activity: string): void => useOpen.setState({ activity });
+export const showOpenOutcome = (outcome: string): void => useOpen.setState({ outcome });
+
 let job = new AbortController();
 
 /** Runs one step, and cancels the one before it. */
@@ -30,14 +34,14 @@ export async function run(activity: string, step: Step): Promise<void> {
   cancelStep();
   job = new AbortController();
   const { signal } = job;
-  useOpen.setState({ activity });
-  useDialog.setState({ failure: '' });
+  showOpenProgress(activity);
+  clearDialogFailure();
   try {
-    if ((await step(signal)) !== false) useOpen.setState({ text: '' });
+    if ((await step(signal)) !== false) enterOpenText('');
   } catch (error) {
     if (!signal.aborted) openDialog('open', (error as Error).message);
   }
-  if (!signal.aborted) useOpen.setState({ activity: '' });
+  if (!signal.aborted) showOpenProgress('');
 }
 
 export function cancelStep(): void {

@@ -21,7 +21,7 @@ import { saveProgress, useLesson } from '../../player/store/lesson-store.ts';
 import { standingIn } from '../../player/store/standing.ts';
 import { addUserLesson } from '../../player/store/user-lessons.ts';
 import { openDialog } from '../../state/dialog.ts';
-import { type Answer, ask, useOpen } from '../new-cluster/open-state.ts';
+import { type Answer, ask, showOpenOutcome } from '../new-cluster/open-state.ts';
 
 export const courseOpeners = { lesson: offerLesson, assignment: offerAssignment, talk: present, progress: addProgress };
 
@@ -111,5 +111,5 @@ function addProgress(text: string): void {
   const merged = mergeProgress(useLesson.getState().progress, opened);
   saveProgress(merged);
   const [inFile, done] = [standingIn(requiredLessons, opened).done, standingIn(requiredLessons, merged).done];
-  useOpen.setState({ outcome: t`Progress merged. Lessons completed in the file: ${inFile}. In total: ${done}.` });
+  showOpenOutcome(t`Progress merged. Lessons completed in the file: ${inFile}. In total: ${done}.`);
 }

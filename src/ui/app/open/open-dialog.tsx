@@ -16,7 +16,7 @@ import { send } from '../../state/worker-client.ts';
 import { FormingDialog } from '../new-cluster/forming-dialog.tsx';
 import { ImportForm } from '../new-cluster/import-form.tsx';
 import { backToOpen, cancelImport, importLinkedStack, useImport } from '../new-cluster/import-state.ts';
-import { type Answer, run, useOpen } from '../new-cluster/open-state.ts';
+import { type Answer, enterOpenText, run, useOpen } from '../new-cluster/open-state.ts';
 import { openFiles, openTyped } from './open-input.ts';
 
 export default function OpenDialog(): JSX.Element {
@@ -68,7 +68,7 @@ function Inputs({ failure }: { failure: string }): JSX.Element {
           data-begin-here={isPhoneNow() ? undefined : ''}
           value={text}
           readOnly={activity !== ''}
-          onChange={({ target }) => useOpen.setState({ text: target.value })}
+          onChange={({ target }) => enterOpenText(target.value)}
           onKeyDown={(event) => {
             if (event.key !== 'Enter' || event.shiftKey || !/^[^\s/]*\/\S+$/.test(text.trim())) return;
             event.preventDefault();

@@ -25,7 +25,7 @@ import { unlessAborted } from '../../state/abortable.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
 import { forgetSource, importAddresses, importFiles, importText } from '../new-cluster/import-state.ts';
-import { type Answer, ask, run, useOpen } from '../new-cluster/open-state.ts';
+import { type Answer, ask, enterOpenText, run, useOpen } from '../new-cluster/open-state.ts';
 import { openLink } from './open-link.ts';
 
 const MAX_MEGABYTES = 100;
@@ -52,7 +52,7 @@ export function openTyped(): void {
 /** The paste may be a slip, so anything but a tutorial waits in the field. */
 export function openPasted(text: string): void {
   forgetSource();
-  useOpen.setState({ text });
+  enterOpenText(text);
   openDialog('open');
   if (isTutorial(text) && recognise(text)[0] !== 'stack') openTyped();
 }

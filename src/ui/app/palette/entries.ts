@@ -36,7 +36,7 @@ import { showHistory } from '../../state/side-panel.ts';
 import { requestTerminalFocus, sendInput, typeCommand } from '../../state/terminal-sessions.ts';
 import { changeTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { chooseTheme } from '../../state/theme.ts';
-import { toggleTool, useTools } from '../../state/tools.ts';
+import { chooseLink, toggleTool } from '../../state/tools.ts';
 import { viewIds, viewName } from '../../state/views.ts';
 import { loadScenario } from '../../state/worker-client.ts';
 import { ACTION_KEYWORDS, KEYWORDS } from './keywords.ts';
@@ -275,9 +275,7 @@ function linkActions(snapshot: Snapshot): Entry[] {
       .slice(0, MOST_PAIRS)
       .flatMap(([from, to]) => [
         act(t`Cut the link between ${from} and ${to}`, () => carryOut(linkEffects(links, [from, to], true))),
-        tool(t`Delay, jitter and loss of the link between ${from} and ${to}`, () =>
-          useTools.setState({ link: { from, to } }),
-        ),
+        tool(t`Delay, jitter and loss of the link between ${from} and ${to}`, () => chooseLink({ from, to })),
       ]),
   ];
 }

@@ -29,7 +29,7 @@ import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { closeGuide, showGuide } from '../../state/dock.ts';
 import { eventsAfter, eventWithId } from '../../state/event-log.ts';
-import { useGuide } from '../../state/guide.ts';
+import { setEditingLesson, useGuide } from '../../state/guide.ts';
 import { throttled } from '../../state/throttle.ts';
 import { call, loadScenario, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
 import { prolonged, type Wait, waitedSeconds } from './recorded-wait.ts';
@@ -126,7 +126,7 @@ export function changeSource(source: string): void {
 function open(lesson: Lesson, isRecording: boolean): void {
   void leaveActivity({ keepsCluster: true });
   closeDialog();
-  useGuide.setState({ editingLesson: true });
+  setEditingLesson(true);
   showGuide();
   set({ ...nothing, lesson, isRecording });
   beginStep();
@@ -135,7 +135,7 @@ function open(lesson: Lesson, isRecording: boolean): void {
 export function closeRecorder(): void {
   set(nothing);
   before = null;
-  useGuide.setState({ editingLesson: false });
+  setEditingLesson(false);
   closeGuide();
 }
 

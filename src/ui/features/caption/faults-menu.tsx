@@ -9,7 +9,7 @@ import { Menu, type MenuItem } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { splitRef } from '../../state/rows.ts';
-import { toggleTool, useTools } from '../../state/tools.ts';
+import { chooseLink, toggleTool } from '../../state/tools.ts';
 
 export function KillLeaderButton({ isPrimary }: { isPrimary: boolean }): JSX.Element | null {
   const hasSwarm = useCluster(({ snapshot }) => snapshot?.machines.some(({ role }) => role === 'manager') ?? false);
@@ -70,7 +70,7 @@ function networkItems(): MenuItem[] {
       label: t`Link quality…`,
       description: t`Delay, jitter and packet loss`,
       icon: Cable,
-      onAction: () => from && useTools.setState({ link: { from, to: null } }),
+      onAction: () => from && chooseLink({ from, to: null }),
     },
   ];
 }

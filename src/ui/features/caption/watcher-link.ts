@@ -60,9 +60,9 @@ function showLostLink(page: PageAccess, heardAt: number): () => void {
     manager: page.host,
   } as const;
   const lost = { ...snapshot, stale, story: null, findings: [unreadable(stale)] };
-  useCluster.setState({ outages: endedByLoss(outages, time.newest ?? snapshot.now) });
+  useCluster.getState().setOutages(endedByLoss(outages, time.newest ?? snapshot.now));
   const age = (): void =>
-    useCluster.setState({ snapshot: { ...lost, now: snapshot.now + (Date.now() - heardAt) * 1000 } });
+    useCluster.getState().showStale({ ...lost, now: snapshot.now + (Date.now() - heardAt) * 1000 });
   const probe = async (): Promise<void> => {
     if (await page.isWatcherBack()) page.reload();
   };

@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { type ReactNode, useMemo } from 'react';
 import { TabList } from '../../components/tabs.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
-import { useComparison } from '../../state/comparison.ts';
+import { showSide, useComparison } from '../../state/comparison.ts';
 import { DifferenceMarks } from './difference-marks.tsx';
 import { differences, marked } from './differences.ts';
 
@@ -32,7 +32,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
           controls="compared-sides"
           tabs={sides}
           active={shownSide}
-          onChange={(side) => useComparison.setState({ shownSide: side })}
+          onChange={showSide}
           className="mx-2 flex-none"
         />
       )}

@@ -9,7 +9,7 @@ import { listRow } from '../../components/control-classes.ts';
 import { well } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { openDialog } from '../../state/dialog.ts';
-import { useFailureTest } from '../../state/failure-test.ts';
+import { selectProblem, useFailureTest } from '../../state/failure-test.ts';
 import { Disclosure } from './disclosure.tsx';
 import { ExperimentList } from './experiment-list.tsx';
 import { PlaceButton, type ShowsPlaces } from './place-button.tsx';
@@ -41,7 +41,7 @@ function Title({ problem, isSelected }: { problem: Problem; isSelected: boolean 
       <button
         type="button"
         aria-current={isSelected || undefined}
-        onClick={() => useFailureTest.setState({ selected: id })}
+        onClick={() => selectProblem(id)}
         className={`${listRow} flex w-full items-center gap-1.5 px-2 py-1 aria-[current]:inset-ring ${isError ? 'text-danger aria-[current]:bg-danger-soft' : 'aria-[current]:bg-raise'}`}
       >
         <Icon size={16} aria-hidden="true" className="flex-none" />

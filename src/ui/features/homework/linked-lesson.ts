@@ -13,7 +13,7 @@ import { openAsked } from '../../player/play/open-lesson.ts';
 import { lessonWithId } from '../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
 import { addUserLesson, copyAmong, saveUserLesson, useUserLessons } from '../../player/store/user-lessons.ts';
-import { useActivity } from '../../state/activity/activity.ts';
+import { showActivityNote, useActivity } from '../../state/activity/activity.ts';
 
 /** Starts a plain lesson, unless somebody takes it as homework in this browser. Anything else is shown as an assignment. */
 export async function openFromAddress(assignment: Assignment, origin: string): Promise<void> {
@@ -30,8 +30,6 @@ export async function openFromAddress(assignment: Assignment, origin: string): P
   if (!own) return;
   await openAsked(own, {});
   if (!earlier || useLesson.getState().lesson?.id !== own.id) return;
-  if (!isCorrected)
-    useActivity.setState({ note: t`The lesson has other steps now. Any earlier work is under Open > My work.` });
-  else if (useActivity.getState().resumed)
-    useActivity.setState({ note: t`The lesson has changed. Your cluster is as you left it.` });
+  if (!isCorrected) showActivityNote(t`The lesson has other steps now. Any earlier work is under Open > My work.`);
+  else if (useActivity.getState().resumed) showActivityNote(t`The lesson has changed. Your cluster is as you left it.`);
 }

@@ -14,7 +14,7 @@ import { WithCode } from '../../components/with-code.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
 import { findingsNow } from '../../state/findings.ts';
-import { type InspectorTab, useSidePanel } from '../../state/side-panel.ts';
+import { chooseInspectorTab, type InspectorTab, useSidePanel } from '../../state/side-panel.ts';
 import { EventList } from '../../views/canvas/events/event-list.tsx';
 import { BeliefLabel } from '../../views/canvas/node-symbol.tsx';
 import { useNetworkColour } from '../../views/canvas/request/network-colour.ts';
@@ -128,7 +128,7 @@ function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspecte
   const objectTab = useSidePanel((state) => state.inspectorTab);
   const [eventTab, setEventTab] = useState<InspectorTab>('why');
   const active = isEvent ? eventTab : objectTab;
-  const open = (tab: InspectorTab) => (isEvent ? setEventTab(tab) : useSidePanel.setState({ inspectorTab: tab }));
+  const open = (tab: InspectorTab) => (isEvent ? setEventTab(tab) : chooseInspectorTab(tab));
   const known = useQuestions(inspected, active === 'facts' || active === 'why');
   const [asked, setAsked] = useState('');
   const ask = (question: string) => {

@@ -22,7 +22,7 @@ import { leaveStory } from '../../actions/follow-request.ts';
 import { holdMessages } from '../../actions/raft-moves.ts';
 import { playNextCaption, showPreviousCaption } from '../../actions/step-by-step.ts';
 import { setPlaying } from '../../actions/time-control.ts';
-import { isPresenting, prepareActivity, settleActivity, useActivity } from '../../state/activity/activity.ts';
+import { isPresenting, moveTalk, prepareActivity, settleActivity, useActivity } from '../../state/activity/activity.ts';
 import type { ActivityOf, TalkSource } from '../../state/activity/record.ts';
 import { atActivityEnd, enterActivity } from '../../state/activity/switching.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
@@ -31,14 +31,14 @@ import { choosePanel, closeTab } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
 import { anyCluster, isFirstClusterDeferred } from '../../state/first-cluster.ts';
 import { isFollowing } from '../../state/followed.ts';
-import { useGuide } from '../../state/guide.ts';
-import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { clearStage, drawRequestsFrom, showOnStage, useGuide } from '../../state/guide.ts';
+import { hidePageParts, useHiddenParts } from '../../state/hidden-parts.ts';
 import { onCommandNeedsTime } from '../../state/paused-commands.ts';
 import { limitTerms } from '../../state/pending-terms.ts';
-import { stopTyping, useProjectedTerminal } from '../../state/projected-terminal.ts';
-import { useRaftPanel } from '../../state/raft-panel.ts';
+import { projectStep, stopTyping } from '../../state/projected-terminal.ts';
+import { chooseRaftPanel } from '../../state/raft-panel.ts';
 import { useSettings } from '../../state/settings.ts';
-import { useSpotlight } from '../../state/spotlight.ts';
+import { spotlightObjects } from '../../state/spotlight.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
 import { useStories } from '../../state/stories.ts';
 import { call } from '../../state/worker-client.ts';
@@ -81,6 +81,8 @@ export const usePresenter = create<PresenterState>()(() => begun);
 
 const get = usePresenter.getState;
 const set = usePresenter.setState;
+
+export const toggleAllControls = (): void => set({ controls: !get().controls });
 
 export const isBusy = ({ status }: PresenterState): boolean => status === 'loading' || status === 'playing';
 
@@ -145,12 +147,12 @@ const runsOn = (state: ClusterState): boolean => state.time.playing && !isFollow
 
 function endTalk(): Promise<void> {
   abandon.abort();
-  useGuide.setState({ stage: null, requestsFrom: 0 });
-  useSpotlight.setState({ names: [] });
-  useHiddenParts.setState({ hidden: [] });
+  clearStage();
+  spotlightObjects([]);
+  hidePageParts([]);
   showDrawings();
   set(begun);
-  useProjectedTerminal.setState({ stepHosts: null, proof: null });
+  projectStep(null, null);
   limitTerms(null);
   return runs;
 }
@@ -174,7 +176,7 @@ function saveTalk({ talk, positions, at, status }: PresenterState): void {
   const cluster = isImprovised || (status !== 'loading' && entry === useActivity.getState().home) ? entry : null;
   const position = talk && { source: sourceOf(talk), stop: positions[at]!.stop, at, isImprovised };
   const change = { activity: { kind: 'talk', source: null, ...position }, cluster } as const;
-  useActivity.setState({ title: talk?.title ?? t`Presenter`, isScripted: talk !== null && !isImprovised, ...change });
+  moveTalk({ title: talk?.title ?? t`Presenter`, isScripted: talk !== null && !isImprovised, ...change });
   if (status === 'loading') prepareActivity();
   else settleActivity(change);
 }
@@ -192,7 +194,7 @@ export function runTalk({ source, stop = 0, at, isImprovised }: ActivityOf<'talk
   const positions = positionsOf(talk);
   const position = at !== undefined && positions[at] ? at : firstPosition(positions, stop);
   if (!isImprovised || !isRestored) return goTo(position, { on: true, talk, positions });
-  useGuide.setState({ stage: 'scene' });
+  showOnStage('scene');
   set({ on: true, talk, positions, at: position, status: 'improvising' });
 }
 
@@ -275,7 +277,7 @@ function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = fals
     status: plays ? 'playing' : stop.kind === 'scene' ? 'loading' : 'waiting',
     failure: null,
   });
-  useGuide.setState({ stage: stop.kind === 'scene' ? 'scene' : 'slide' });
+  showOnStage(stop.kind === 'scene' ? 'scene' : 'slide');
   setPlaying(false);
   runs = runs.then(closeStory);
   const take: Take = { abandon: abandon.signal, skip: skip.signal, onStep, onCommand };
@@ -329,7 +331,7 @@ async function run(scene: Scene, steps: number, playsNext: boolean, isWatched: b
     if (hasOpenedStory) await openStory(scene.steps[step]!, stepBegan, isWatched ? 'first' : 'last', take.abandon);
     if (take.abandon.aborted) return;
     waitsAt = now;
-    useGuide.setState({ requestsFrom: phase === 'before' ? now : stepBegan });
+    drawRequestsFrom(phase === 'before' ? now : stepBegan);
     set({ status: 'waiting' });
   } catch (error) {
     if (take.abandon.aborted) return;
@@ -340,7 +342,7 @@ async function run(scene: Scene, steps: number, playsNext: boolean, isWatched: b
 
 function onStep(at: number): void {
   stepBegan = at;
-  useGuide.setState({ requestsFrom: at });
+  drawRequestsFrom(at);
   set({ commandHosts: [] });
 }
 
@@ -353,7 +355,7 @@ function showCommands({ talk, positions, at, status, commandHosts }: PresenterSt
   const hasBegun = status !== 'loading' && positions[at]?.phase === 'after';
   const stepHosts = !talk || status === 'improvising' ? null : hasBegun ? commandHosts : [];
   const proof = talk && hasBegun && status === 'waiting' ? (sceneStepAt(talk, positions[at]!)?.mark ?? null) : null;
-  useProjectedTerminal.setState({ stepHosts, proof });
+  projectStep(stepHosts, proof);
   // A phone has its usual terminal, which unfolds for them.
   if (stepHosts) choosePanel(stepHosts.length > 0 ? 'terminal' : 'inspector');
 }
@@ -368,14 +370,14 @@ function limitLabels(state: PresenterState): void {
 function showView(scene: Scene, { step, phase }: Position): void {
   const { view, raftPanel } = sceneView(scene, step);
   useCluster.getState().setView(view);
-  useRaftPanel.setState({ raftPanel });
-  useSpotlight.setState({ names: scene.steps[step]!.spotlight ?? [] });
+  chooseRaftPanel(raftPanel);
+  spotlightObjects(scene.steps[step]!.spotlight ?? []);
   showDrawings(sceneDrawings(scene, { step, phase }));
 }
 
 function hideParts(): void {
   const hidden = partsToHide(get());
-  if (!shallow(hidden, useHiddenParts.getState().hidden)) useHiddenParts.setState({ hidden });
+  if (!shallow(hidden, useHiddenParts.getState().hidden)) hidePageParts(hidden);
 }
 
 function partsToHide(state: PresenterState): PagePart[] {
@@ -397,7 +399,7 @@ function partsToHide(state: PresenterState): PagePart[] {
 function improvise(): boolean {
   if (isBuilding || useGuide.getState().stage !== 'scene') return false;
   abandon.abort();
-  useGuide.setState({ requestsFrom: 0 });
+  drawRequestsFrom(0);
   set({ status: 'improvising' });
   return true;
 }

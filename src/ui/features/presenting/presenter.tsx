@@ -13,7 +13,7 @@ import { leaveActivity } from '../../state/activity/switching.ts';
 import { useSettings } from '../../state/settings.ts';
 import { destinations } from './destinations.ts';
 import { ExportButton } from './export-button.tsx';
-import { hasStep, isBusy, usePresenter } from './presenter-state.ts';
+import { hasStep, isBusy, toggleAllControls, usePresenter } from './presenter-state.ts';
 import { prepareWindow, SpeakerNotes } from './speaker-notes.tsx';
 import { Spotlight } from './spotlight.tsx';
 
@@ -59,7 +59,7 @@ export default function Presenter(): JSX.Element {
                 icon={Hand}
                 aria-label={t`Show all controls`}
                 aria-pressed={controls}
-                onClick={() => usePresenter.setState({ controls: !controls })}
+                onClick={toggleAllControls}
               />
             )}
             <Button

@@ -6,7 +6,7 @@ import { openAgain } from '../../actions/share-link.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { noticeCard } from '../../components/notice-card.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
-import { useOpening } from '../../state/opening.ts';
+import { dismissCancelledNotice, dismissReplayNotice, useOpening } from '../../state/opening.ts';
 import { differenceTexts } from './difference-text.ts';
 import { useRemainingClusterText } from './remaining-cluster.ts';
 
@@ -15,12 +15,11 @@ const SHOWN_AT_FIRST = 3;
 export function ReplayNotice(): JSX.Element | null {
   const replay = useOpening((state) => state.replay);
   if (!replay) return null;
-  const dismiss = (): void => useOpening.setState({ replay: null });
   return replay.match === 'different' ? (
     <Notice
       title={t`This cluster turned out differently`}
       text={t`Either the simulator has changed since it was saved, or the saved data was edited. You can keep working with it.`}
-      onDismiss={dismiss}
+      onDismiss={dismissReplayNotice}
     >
       <Differences differences={replay.differences} />
     </Notice>
@@ -28,7 +27,7 @@ export function ReplayNotice(): JSX.Element | null {
     <Notice
       title={t`This cluster could not be verified`}
       text={t`Either the simulator has changed since it was saved, or the saved data was edited. Its commands and faults were repeated, but it has no record of its state, so the leader or the tasks may differ from what was saved.`}
-      onDismiss={dismiss}
+      onDismiss={dismissReplayNotice}
     />
   );
 }
@@ -43,7 +42,7 @@ export function CancelledNotice(): JSX.Element | null {
     <Notice
       title={t`Opening was cancelled`}
       text={isSaved ? t`${whichCluster} The saved one is still listed under Open.` : whichCluster}
-      onDismiss={() => useOpening.setState({ cancelled: null })}
+      onDismiss={dismissCancelledNotice}
     >
       {source && <Button className="mt-2" onClick={() => openAgain(source)}>{t`Try again`}</Button>}
     </Notice>

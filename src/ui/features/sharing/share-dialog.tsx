@@ -13,7 +13,7 @@ import { timeText } from '../../narration/time-text.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
-import { useOpening } from '../../state/opening.ts';
+import { setSessionFailure, useOpening } from '../../state/opening.ts';
 import { urlWithLesson } from '../../state/requested-session.ts';
 import { Exports } from './exports/exports.tsx';
 import { useRemainingClusterText } from './remaining-cluster.ts';
@@ -59,7 +59,7 @@ function MomentDialog() {
   const contents = typeof safe === 'string' ? undefined : safe?.contents;
   const close = () => {
     closeDialog();
-    useOpening.setState({ sessionFailure: '' });
+    setSessionFailure('');
   };
   // The dialog waits for the link, which would otherwise push the buttons away under the pointer.
   if (!failure && shared === null) return null;

@@ -13,7 +13,7 @@ import { FileButton } from '../../components/file-button.tsx';
 import { readFiles } from '../../components/read-files.ts';
 import { sourceOf } from '../../player/sheet/fetch-files.ts';
 import { addFiles, useSheet } from '../../player/sheet/sheet-store.ts';
-import { useActivity } from '../../state/activity/activity.ts';
+import { showActivityNote } from '../../state/activity/activity.ts';
 import { useAttempt } from './use-attempt.ts';
 
 /** A label with a path or a host may need two lines. */
@@ -45,7 +45,7 @@ export function FileRemedies({ part, lack, directory, onSupplied }: Props): JSX.
   const privacy = t`Share includes these files, so leave out private ones`;
   const supply = (files: Files, remark: string, folderName?: string): void => {
     addFiles(files, lack.kind === 'repository' ? readClone(['clone', lack.name])?.name : folderName);
-    if (remark) useActivity.setState({ note: remark });
+    if (remark) showActivityNote(remark);
     onSupplied();
   };
   const fetchFiles = (): void =>

@@ -9,8 +9,8 @@ import { latestSnapshot } from '../../player/play/lesson-moves.ts';
 import { locationsOf, readPage, resolveLink } from '../../player/sheet/linked-pages.ts';
 import { revisedSheet } from '../../player/sheet/revised-sheet.ts';
 import { parseSheet, restartSheet } from '../../player/sheet/sheet-activity.ts';
-import { type Open, useSheet } from '../../player/sheet/sheet-store.ts';
-import { useActivity } from '../../state/activity/activity.ts';
+import { extendSheet, type Open, revealBlock, useSheet } from '../../player/sheet/sheet-store.ts';
+import { showActivityNote, useActivity } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
 
@@ -32,7 +32,7 @@ export async function followLink(target: URL, from: number, source?: string): Pr
     if (!useSheet.getState().open) return;
     index = indexOf(page.location);
   }
-  if (index >= 0) useSheet.setState(({ open }) => ({ goal: { block: blockAt(open!.sheet, index, target.hash) } }));
+  if (index >= 0) revealBlock({ block: blockAt(useSheet.getState().open!.sheet, index, target.hash) });
 }
 
 const usesSwarm = ({ parts }: Sheet): boolean =>
@@ -65,9 +65,9 @@ async function addPage(page: SheetPage, from: number): Promise<void> {
   // An introduction says nothing about the swarm, so its cluster was a mere guess.
   if (!usesSwarm(sheet) && afresh.sheet.setup.start !== sheet.setup.start) {
     await restartSheet(afresh.saved);
-    return useActivity.setState({ note });
+    return showActivityNote(note);
   }
-  if (useActivity.getState().note === note) useActivity.setState({ note: '' });
+  if (useActivity.getState().note === note) showActivityNote('');
   const continued = parseSheet({ ...saved, document: { ...document, begun: sheet.setup } });
   const joined = await addHosts(continued.sheet, sheet.setup.hosts, place);
   if (useSheet.getState().open?.saved !== saved)
@@ -77,11 +77,7 @@ async function addPage(page: SheetPage, from: number): Promise<void> {
   const joins = continued.sheet.parts.filter(
     ({ host, text, page: on }) => on < place && joined.includes(host) && isJoin(text),
   );
-  useSheet.setState({
-    open: continued,
-    ends: { ...ends, ...Object.fromEntries(joins.map(({ id }) => [id, done])) },
-    verdicts: {},
-  });
+  extendSheet(continued, { ...ends, ...Object.fromEntries(joins.map(({ id }) => [id, done])) });
   noteUserWork();
 }
 

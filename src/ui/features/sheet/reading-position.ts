@@ -1,7 +1,7 @@
 /** Keeps the reader's place in a sheet across reloads and layouts, and lets a clicker turn its pages. */
 import { type RefObject, useLayoutEffect } from 'react';
 import { onClicker } from '../../actions/clicker.ts';
-import { useActivity } from '../../state/activity/activity.ts';
+import { moveActivity, useActivity } from '../../state/activity/activity.ts';
 import { throttled } from '../../state/throttle.ts';
 
 /** Browsers limit how often a page may write its history. */
@@ -20,7 +20,7 @@ export function useReadingPosition(ref: RefObject<HTMLElement | null>): void {
     const first = blocks[Math.floor(at)];
     if (first && at > 0) text.scrollTop = first.offsetTop + (at % 1) * first.offsetHeight;
     const save = (): void => {
-      if (!signal.aborted) useActivity.setState({ activity: { ...activity, at } });
+      if (!signal.aborted) moveActivity({ ...activity, at });
     };
     const saveSoon = throttled(save, SAVE_MS);
     const onScroll = (): void => {

@@ -16,7 +16,7 @@ import { carryOut } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import { type PartEnd, statusOf } from '../../player/sheet/part-state.ts';
-import { changePart, correctPart, setValue, useSheet } from '../../player/sheet/sheet-store.ts';
+import { changePart, correctPart, revealBlock, setValue, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { FileRemedies, WRAPS } from './file-remedies.tsx';
 import { usePieces, type Value, valuesIn } from './pieces.ts';
@@ -173,7 +173,7 @@ function Cause({ part, command, lack }: Omit<FailedCommand, 'lack'> & { lack: La
       <button
         type="button"
         className="min-h-6 text-accent underline"
-        onClick={() => useSheet.setState({ goal: { part: cause } })}
+        onClick={() => revealBlock({ part: cause })}
       >{t`Go to the block`}</button>
     </p>
   );

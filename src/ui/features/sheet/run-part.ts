@@ -13,7 +13,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { catchUp, failureOf, latestSnapshot, runInTerminal } from '../../player/play/lesson-moves.ts';
 import type { PartEnd, PartRun } from '../../player/sheet/part-state.ts';
-import { changePart, setValue, useSheet } from '../../player/sheet/sheet-store.ts';
+import { changePart, revealBlock, setValue, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { isUndone, useCluster } from '../../state/cluster-store.ts';
@@ -110,7 +110,7 @@ class PartRunner {
       return;
     }
     changePart(id, { is: 'ended', end: { ...this.#sofar, ...ending, serial }, question });
-    if (ending.failure) useSheet.setState({ goal: { part: id, hasFailed: true } });
+    if (ending.failure) revealBlock({ part: id, hasFailed: true });
     // On a phone, the terminal has taken the sheet's place.
     if ((ending.failure || question) && isPhoneNow()) expandPanel('lesson');
   }

@@ -15,16 +15,16 @@ import { Labelled } from '../../player/controls/editor-fields.tsx';
 import { Failure } from '../../player/controls/file-controls.tsx';
 import type { SavedSheet } from '../../player/sheet/saved-sheet.ts';
 import { restartSheet } from '../../player/sheet/sheet-activity.ts';
-import { useSheet } from '../../player/sheet/sheet-store.ts';
+import { offerFiles, useSheet } from '../../player/sheet/sheet-store.ts';
 import { expandPanel } from '../../state/dock.ts';
 
 /** `chosen` are the files of a folder that is offered for the sheet. */
 export function openSetup(chosen: readonly ChosenFile[] = []): void {
-  useSheet.setState({ offeredFiles: chosen });
+  offerFiles(chosen);
   expandPanel('lesson');
 }
 
-const close = (): void => useSheet.setState({ offeredFiles: null });
+const close = (): void => offerFiles(null);
 
 const STARTS: Record<Setup['start'], string> = {
   hosts: t`Hosts that are in no swarm yet`,

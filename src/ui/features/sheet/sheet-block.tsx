@@ -4,7 +4,7 @@ import { Image } from 'lucide-react';
 import { type JSX, memo } from 'react';
 import type { SheetBlock } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
-import { useSheet } from '../../player/sheet/sheet-store.ts';
+import { allowPicturesFrom, useSheet } from '../../player/sheet/sheet-store.ts';
 import { Table } from '../../player/text/content-block.tsx';
 import { LessonImage } from '../../player/text/lesson-image.tsx';
 import { PartCard } from './part-card.tsx';
@@ -86,7 +86,7 @@ function Picture({ alt, address }: Extract<SheetBlock, { kind: 'image' }>): JSX.
         size="small"
         icon={Image}
         className="h-auto! min-h-6 whitespace-normal!"
-        onClick={() => useSheet.setState({ pictureHosts: [...allowed, host] })}
+        onClick={() => allowPicturesFrom(host)}
       >
         {t`Load the pictures from ${host}`}
       </Button>

@@ -8,7 +8,7 @@ import { Button, CloseButton } from '../../components/button.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { ResumedNote } from '../../player/controls/resumed-note.tsx';
 import { reportSheetFailure, restartSheet } from '../../player/sheet/sheet-activity.ts';
-import { type Open, titleOf, useSheet } from '../../player/sheet/sheet-store.ts';
+import { type Open, revealBlock, titleOf, useSheet } from '../../player/sheet/sheet-store.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { setPanelExpanded } from '../../state/dock.ts';
 import { changeSettings } from '../../state/settings.ts';
@@ -49,7 +49,7 @@ function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & Open): JSX.Eleme
       'part' in goal
         ? text.current?.querySelector(`[data-part="${CSS.escape(goal.part)}"]`)
         : text.current?.children[BEFORE_BLOCKS + goal.block];
-    useSheet.setState({ goal: null });
+    revealBlock(null);
     if ('hasFailed' in goal) return revealEnd(element, text.current!);
     element?.scrollIntoView({ block: 'start' });
     // A closing menu or dialog returns the focus to its button first.
@@ -63,7 +63,7 @@ function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & Open): JSX.Eleme
     const items = headings.map(({ text: heading, depth, index }) => ({
       id: String(index),
       label: '\u2003'.repeat(depth - top) + heading,
-      onAction: () => useSheet.setState({ goal: { block: index } }),
+      onAction: () => revealBlock({ block: index }),
     }));
     return [{ items }];
   };

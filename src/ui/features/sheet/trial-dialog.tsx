@@ -7,7 +7,7 @@ import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import { Failure } from '../../player/controls/file-controls.tsx';
-import { changePart, type SheetState, useSheet } from '../../player/sheet/sheet-store.ts';
+import { changePart, forgetVerdicts, revealBlock, type SheetState, useSheet } from '../../player/sheet/sheet-store.ts';
 import { call, onMessage } from '../../state/worker-client.ts';
 import { openSetup } from './setup-dialog.tsx';
 
@@ -43,7 +43,7 @@ export function TrialDialog({ document, sheet: { parts, buttonless }, onClose }:
   };
   const unread = buttonless.length;
   const goButton = (goal: SheetState['goal']): JSX.Element => (
-    <Button size="small" onClick={closeAnd(() => useSheet.setState({ goal }))}>{t`Go to the block`}</Button>
+    <Button size="small" onClick={closeAnd(() => revealBlock(goal))}>{t`Go to the block`}</Button>
   );
   return (
     <Dialog title={t`Try this sheet`} onClose={onClose}>
@@ -129,7 +129,7 @@ function useTrial(document: SheetDocument): { failure?: string } | null {
   useEffect(() => {
     const run = Math.random().toString(36);
     let isAwaited = true;
-    useSheet.setState({ verdicts: {} });
+    forgetVerdicts();
     onMessage(
       'sheet-verdict',
       ({ run: of, verdict }) => isAwaited && of === run && changePart(verdict.part, { is: 'tried', verdict }),

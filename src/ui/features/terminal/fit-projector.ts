@@ -5,7 +5,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
 import { useDock } from '../../state/dock.ts';
-import { projectedTypeSize, useProjectedTerminal } from '../../state/projected-terminal.ts';
+import { noteProjectedHeight, projectedTypeSize, useProjectedTerminal } from '../../state/projected-terminal.ts';
 import { useTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { throttled } from '../../state/throttle.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
@@ -75,7 +75,7 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
     const height = Math.round(Math.max(0, end - top) * rowHeight);
     element.style.height = `${height}px`;
     element.scrollTop = top * rowHeight;
-    if (height !== useProjectedTerminal.getState().height) useProjectedTerminal.setState({ height });
+    noteProjectedHeight(height);
   };
 
   const fitSoon = throttled<unknown>(fit, REFIT_MS);

@@ -5,7 +5,14 @@ import { type JSX, useEffect, useLayoutEffect, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { closeTab, useDock } from '../../state/dock.ts';
 import { useWindowHeight } from '../../state/hooks.ts';
-import { projectedTypeSize, stopTyping, useProjectedTerminal } from '../../state/projected-terminal.ts';
+import {
+  beginProjecting,
+  endProjecting,
+  openPrompt,
+  projectedTypeSize,
+  stopTyping,
+  useProjectedTerminal,
+} from '../../state/projected-terminal.ts';
 import { changeTerminalTextSize, nextTerminalTextSize, useTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { TerminalPanel } from './terminal-panel.tsx';
 
@@ -19,9 +26,9 @@ export function ProjectedTerminal(): JSX.Element {
   const hasOtherTab = useDock(({ tab }) => tab !== 'terminal');
   const windowHeight = useWindowHeight();
   useLayoutEffect(() => {
-    useProjectedTerminal.setState({ isShown: true });
+    beginProjecting();
     closeTab();
-    return () => useProjectedTerminal.setState({ isShown: false, isTyping: false, height: 0 });
+    return endProjecting;
   }, []);
   const resting = Math.ceil(RESERVED_EMS * projectedTypeSize()) + PADDING;
   const rows = Math.max(useSlowToShrink(height, isTyping) + PADDING, resting);
@@ -29,7 +36,7 @@ export function ProjectedTerminal(): JSX.Element {
   const shown = hasOtherTab ? windowHeight * 0.45 : rows + (isOpen ? TABS_HEIGHT : 0);
   return (
     <div
-      onFocusCapture={() => useProjectedTerminal.setState({ isTyping: true })}
+      onFocusCapture={openPrompt}
       className={`relative z-10 flex-none ${isOpen || height > 0 ? '' : 'opacity-0'}`}
       style={{ height: shown, marginTop: resting - shown }}
     >

@@ -7,7 +7,7 @@ import { lookAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { historyKey, isPast, useCluster } from '../../state/cluster-store.ts';
-import { useSidePanel } from '../../state/side-panel.ts';
+import { unfoldInHistory, useSidePanel } from '../../state/side-panel.ts';
 import { EventRows } from '../../views/canvas/events/event-list.tsx';
 import { durationText } from './chapter-text.ts';
 import { type ActionChapter, type ActionEntry, useActions } from './use-actions.ts';
@@ -52,8 +52,7 @@ export function HistoryActions(): JSX.Element {
   const history = useCluster(historyKey);
   const chosen = useSidePanel(({ unfolded }) => (unfolded?.history === history ? unfolded : null));
   const { action, step } = chosen ?? { action: entries.slice(1).at(-1)?.key, step: null };
-  const unfold = (action: string | null, step: number | null): void =>
-    useSidePanel.setState({ unfolded: { history, action, step } });
+  const unfold = (action: string | null, step: number | null): void => unfoldInHistory({ history, action, step });
   const joint = entries.find(({ key }) => key === action)?.joint ?? null;
   const first = entries.find((entry) => entry.key === action || (joint !== null && entry.joint === joint));
   const current = useCluster((state) =>

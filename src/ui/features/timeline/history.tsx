@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useEffect } from 'react';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useSidePanel } from '../../state/side-panel.ts';
+import { searchEvents, useSidePanel } from '../../state/side-panel.ts';
 import { fetchEventsSince } from '../../state/worker-client.ts';
 import { EventList, EventRegion } from '../../views/canvas/events/event-list.tsx';
 import { BookmarkList } from './bookmark-list.tsx';
@@ -26,7 +26,7 @@ export function History({ canCompare }: { canCompare: boolean }): JSX.Element {
         <input
           type="search"
           value={text}
-          onChange={(event) => useSidePanel.setState({ eventText: event.target.value })}
+          onChange={(event) => searchEvents(event.target.value)}
           placeholder={t`Search events`}
           aria-label={t`Search events`}
           className="h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 text-body placeholder:text-t3 phone:h-11"

@@ -9,7 +9,7 @@ import { Menu } from '../../components/menu.tsx';
 import { useCapability } from '../../state/capabilities.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { isFollowing } from '../../state/followed.ts';
-import { showHistory, useSidePanel } from '../../state/side-panel.ts';
+import { setHistoryOpen, showHistory, useSidePanel } from '../../state/side-panel.ts';
 import { hasOwnWorker } from '../../state/worker-client.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
 import { SpeedMenu } from './speed-menu.tsx';
@@ -121,7 +121,7 @@ export function HistoryButton(): ReactNode {
       aria-expanded={isShown}
       tooltip={t`Your actions, events, branches and bookmarks`}
       className="px-2!"
-      onClick={() => (isShown ? useSidePanel.setState({ historyOpen: false }) : showHistory())}
+      onClick={() => (isShown ? setHistoryOpen(false) : showHistory())}
     >
       <span className="@max-[860px]/time:hidden">{t`History`}</span>
     </Button>

@@ -4,7 +4,7 @@ import type { Lesson } from '../../../course/format/lesson.ts';
 import type { ItemResult } from '../../../course/grading/result.ts';
 import { addWork, type StepWork } from '../../../course/grading/score.ts';
 import { isIncident, STEPS } from '../../../course/incidents/incident.ts';
-import { type AssignedItem, notStarted, useLesson } from '../store/lesson-store.ts';
+import { type AssignedItem, notStarted, setWork, useLesson } from '../store/lesson-store.ts';
 import { isDiagnosed, versionOf } from './homework-items.ts';
 import { changeStudent, type Homework, homeworkOf, useHomework } from './homework-store.ts';
 
@@ -59,7 +59,7 @@ export function noteGuess(assigned: AssignedItem, lesson: Lesson, cause: string)
 
 function loadWork(): void {
   const { assigned } = useLesson.getState();
-  if (assigned) useLesson.setState({ work: resultOf(assigned).work });
+  if (assigned) setWork(resultOf(assigned).work);
 }
 
 useHomework.subscribe(loadWork);

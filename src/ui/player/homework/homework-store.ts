@@ -47,6 +47,8 @@ export function homeworkOf({ homework }: HomeworkState, assignmentId: string | n
   return homework.find(({ assignment }) => assignment.id === assignmentId);
 }
 
+export const chooseHomework = (shown: string): void => useHomework.setState({ shown });
+
 const known = (assignmentId: string): Homework | undefined => homeworkOf(useHomework.getState(), assignmentId);
 
 function newStudent(name = ''): StudentWork {

@@ -1,9 +1,9 @@
 /** Shows an assignment to the student. */
 import type { Assignment } from '../../../course/grading/assignment.ts';
-import { useActivity } from '../../state/activity/activity.ts';
+import { moveActivity, useActivity } from '../../state/activity/activity.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { openDialog, useDialog } from '../../state/dialog.ts';
-import { homeworkOf, receiveAssignment, useHomework } from './homework-store.ts';
+import { chooseHomework, homeworkOf, receiveAssignment, useHomework } from './homework-store.ts';
 
 /** Stores the assignment and shows it. `origin` is the host that served it, `link`, a file name, or null for the teacher's own. */
 export function openAssignment(assignment: Assignment, origin: string | null): void {
@@ -14,7 +14,7 @@ export function openAssignment(assignment: Assignment, origin: string | null): v
 
 /** Shows an assignment that has been received or restored. */
 export function showHomework(assignmentId: string): void {
-  useHomework.setState({ shown: assignmentId });
+  chooseHomework(assignmentId);
   openDialog('homework');
 }
 
@@ -25,8 +25,7 @@ function noteShownHomework(): void {
   const state = useHomework.getState();
   const shown = useDialog.getState().dialog === 'homework' ? homeworkOf(state, state.shown)?.assignment : undefined;
   const title = shown?.title ?? '';
-  if (shown?.id !== activity.homework || title !== known)
-    useActivity.setState({ activity: { kind: 'free', homework: shown?.id }, title });
+  if (shown?.id !== activity.homework || title !== known) moveActivity({ kind: 'free', homework: shown?.id }, title);
 }
 
 for (const store of [useDialog, useHomework, useActivity]) store.subscribe(noteShownHomework);

@@ -8,13 +8,13 @@ import { isIncident } from '../../../course/incidents/incident.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter, eventsUpTo } from '../../state/event-log.ts';
-import { useRemedies } from '../../state/findings.ts';
+import { restrictHelp } from '../../state/findings.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { setGoalFlags } from '../../state/goal-flags.ts';
-import { useStepCount } from '../../state/request-count.ts';
+import { showStepCount } from '../../state/request-count.ts';
 import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
 import { confirmGoals, forgetVerdict, openChallenge } from '../homework/graded-challenge.ts';
-import { notStarted, stepOf, updateVisit, useLesson, visitOf, workOf } from '../store/lesson-store.ts';
+import { notStarted, showGoals, stepOf, updateVisit, useLesson, visitOf, workOf } from '../store/lesson-store.ts';
 import { type Moment, momentOf, precedes, type StepHistory, stands } from '../store/step-history.ts';
 import { hasActionSettled } from './action-settled.ts';
 import { PromptFilter } from './prompt-filter.ts';
@@ -51,7 +51,7 @@ export function watchGoals(): void {
   if (!step || !start || !history || !snapshot) return;
   watching = newWatch({ step, start: { ...history.start, snapshot: start }, shown: withMoment(snapshot) });
   parked = null;
-  useLesson.setState({ watched: withSettledRemarks(watching.watch.state, notStarted.watched, false) });
+  showGoals(withSettledRemarks(watching.watch.state, notStarted.watched, false));
   publishRequests(watching);
   if (start !== snapshot) observe();
 }
@@ -59,7 +59,7 @@ export function watchGoals(): void {
 /** A step without goals usually looks back at the requests before it. */
 function publishRequests({ step, watch, start, shown }: Watching): void {
   const hasClients = shown.snapshot.network?.loads.some(({ ambient }) => ambient);
-  useStepCount.setState({ step: step.goals && hasClients && precedes(start, shown) ? { ...watch.requests } : null });
+  showStepCount(step.goals && hasClients && precedes(start, shown) ? { ...watch.requests } : null);
 }
 
 /** Returns true if the furthest step's goals were met, and no Undo has taken that back. The points of homework stay. */
@@ -80,7 +80,7 @@ function followUndo(): void {
 
 export function stopWatchingGoals(): void {
   [watching, parked] = [null, null];
-  useStepCount.setState({ step: null });
+  showStepCount(null);
   forgetVerdict();
 }
 
@@ -132,7 +132,7 @@ function observe(): void {
   }
   noteStory();
   const state = useLesson.getState();
-  if (JSON.stringify(watched) !== JSON.stringify(state.watched)) useLesson.setState({ watched });
+  if (JSON.stringify(watched) !== JSON.stringify(state.watched)) showGoals(watched);
   const graded = step.goals && openChallenge(state);
   if (graded) confirmGoals(graded, watched.done, snapshot.now, observe);
   else if (step.goals && watched.done && isNewest && !visitOf(state, state.reached).isDone)
@@ -198,9 +198,7 @@ onTerminalOutput((host, output) => {
 
 useLesson.subscribe(publishGoalFlags);
 useLesson.subscribe(({ busy }, before) => busy === null && before.busy !== null && queueMicrotask(observe));
-useLesson.subscribe((state) =>
-  useRemedies.setState({ areHidden: hidesRemedies(state), isGraded: hidesAnswers(state) }),
-);
+useLesson.subscribe((state) => restrictHelp({ areHidden: hidesRemedies(state), isGraded: hidesAnswers(state) }));
 
 useCluster.subscribe((state, before) => {
   const hasEnded = state.actions.runningSince === null && before.actions.runningSince !== null;

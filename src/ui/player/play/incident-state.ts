@@ -16,8 +16,28 @@ import { dismissRecaps } from '../../state/stories.ts';
 import { call, fetchEvents, revealWithheld } from '../../state/worker-client.ts';
 import { noteGuess, resultOf } from '../homework/assigned-work.ts';
 import { recordUnsolved } from '../homework/graded-challenge.ts';
-import { type LessonState, saveProgress, stepOf, updateVisit, useLesson, visitOf } from '../store/lesson-store.ts';
-import { type Attempt, newAttempt, useIncident } from './incident-store.ts';
+import {
+  type LessonState,
+  markSolutionShown,
+  saveProgress,
+  stepOf,
+  updateVisit,
+  useLesson,
+  visitOf,
+} from '../store/lesson-store.ts';
+import {
+  type Attempt,
+  forfeitPoints,
+  newAttempt,
+  noteDiagnosisTime,
+  noteFix,
+  noteHints,
+  noteIncidentResult,
+  noteReportedCluster,
+  noteWrongGuess,
+  replaceAttempt,
+  useIncident,
+} from './incident-store.ts';
 import { noteSolutionShown } from './lesson-record.ts';
 
 /** Returns true while the learner has yet to name the cause of an incident. */
@@ -41,12 +61,12 @@ export async function nameCause(cause: CauseId): Promise<boolean> {
   noteUserWork();
   if (assigned) noteGuess(assigned, lesson, cause);
   if (lesson.causes.includes(cause)) return revealCause(lesson);
-  useIncident.setState(({ wrongGuesses }) => ({ wrongGuesses: [...new Set([...wrongGuesses, cause])] }));
+  noteWrongGuess(cause);
   return false;
 }
 
 async function revealCause(lesson: Incident): Promise<boolean> {
-  useIncident.setState({ diagnosisSeconds: elapsedSeconds() });
+  noteDiagnosisTime(elapsedSeconds());
   await revealWithheld();
   const state = useLesson.getState();
   if (state.lesson !== lesson || visitOf(state, 0).isDone) return false;
@@ -75,8 +95,8 @@ export function resumeIncident(saved: unknown): void {
   const { lesson, reached, assigned } = useLesson.getState();
   if (!lesson || !isIncident(lesson) || typeof saved !== 'object') return;
   const attempt: Attempt = { ...newAttempt, ...saved };
-  useIncident.setState(attempt);
-  if (attempt.wasShown) useLesson.setState({ wasSolutionShown: true });
+  replaceAttempt(attempt);
+  if (attempt.wasShown) markSolutionShown();
   if (!assigned) updateVisit(reached, { cluesShown: attempt.hints[reached] ?? 0 });
   if (reached >= STEPS.debrief && !attempt.fix) void recordFix();
 }
@@ -94,7 +114,7 @@ async function recordStart(): Promise<void> {
   const { lesson } = useLesson.getState();
   const before = await takeInventory();
   const now = useLesson.getState();
-  if (now.lesson === lesson && now.busy !== 'beginning') useIncident.setState({ before });
+  if (now.lesson === lesson && now.busy !== 'beginning') noteReportedCluster(before);
 }
 
 async function recordFix(): Promise<void> {
@@ -104,7 +124,7 @@ async function recordFix(): Promise<void> {
   const all = await fetchEvents({ from: before.eventCount + 1, limit: after.eventCount });
   const events = all.filter(({ id }) => id <= after.eventCount);
   if (useIncident.getState().before !== before) return;
-  useIncident.setState({ fix: { began: before.now, changes: changesBetween(before, after, events), after } });
+  noteFix({ began: before.now, changes: changesBetween(before, after, events), after });
 }
 
 /** Restarting a step goes back to the last event before it, which can be a moment before the report. */
@@ -126,7 +146,7 @@ function awardPoints({ id, formerId, level }: Incident): void {
   const wasRewound = before !== null && isRewound(before);
   const wasFixedBefore = progress.done.some((done) => done === id || done === formerId);
   const points = assigned || wasShown || wasRewound || wasFixedBefore ? 0 : earned;
-  useIncident.setState({ result: { seconds: elapsedSeconds(), points, wasRewound } });
+  noteIncidentResult({ seconds: elapsedSeconds(), points, wasRewound });
   if (points > 0) saveProgress({ points: progress.points + points });
 }
 
@@ -136,8 +156,8 @@ function noteHelp(state: LessonState): void {
   const hints = [STEPS.diagnosis, STEPS.repair].map((step) =>
     Math.max(attempt.hints[step] ?? 0, visitOf(state, step).cluesShown),
   );
-  if (hints.some((count, step) => count !== attempt.hints[step])) useIncident.setState({ hints });
-  if (state.wasSolutionShown && !attempt.wasShown) useIncident.setState({ wasShown: true });
+  if (hints.some((count, step) => count !== attempt.hints[step])) noteHints(hints);
+  if (state.wasSolutionShown && !attempt.wasShown) forfeitPoints();
 }
 
 /** An assignment has one attempt, so its wrong guesses and its help outlast the cluster. */
@@ -152,7 +172,7 @@ function attemptToBegin({ lesson, assigned }: LessonState): Attempt {
 
 useLesson.subscribe((state, before) => {
   const { lesson, reached, busy } = state;
-  if (lesson !== before.lesson || busy === 'beginning') return useIncident.setState(attemptToBegin(state));
+  if (lesson !== before.lesson || busy === 'beginning') return replaceAttempt(attemptToBegin(state));
   if (!lesson || !isIncident(lesson)) return;
   if (before.busy === 'beginning' && reached < STEPS.debrief) void recordStart();
   if (reached === STEPS.debrief && before.reached < reached) void recordFix();

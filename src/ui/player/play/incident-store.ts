@@ -31,3 +31,17 @@ export const newAttempt: Attempt = {
 };
 
 export const useIncident = create<Attempt>()(() => newAttempt);
+
+const set = useIncident.setState;
+
+export const replaceAttempt = (attempt: Attempt): void => set(attempt);
+export const noteReportedCluster = (before: Inventory): void => set({ before });
+export const noteHints = (hints: readonly number[]): void => set({ hints });
+export const forfeitPoints = (): void => set({ wasShown: true });
+export const noteDiagnosisTime = (diagnosisSeconds: number): void => set({ diagnosisSeconds });
+export const noteFix = (fix: FixRecord): void => set({ fix });
+export const noteIncidentResult = (result: Attempt['result']): void => set({ result });
+
+export function noteWrongGuess(cause: CauseId): void {
+  set(({ wrongGuesses }) => ({ wrongGuesses: [...new Set([...wrongGuesses, cause])] }));
+}

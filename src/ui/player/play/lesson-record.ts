@@ -11,8 +11,11 @@ import { noteUserWork } from '../../state/stored-work.ts';
 import { noteAssignedWork } from '../homework/assigned-work.ts';
 import {
   type LessonState,
+  loadAttempt,
+  markSolutionShown,
   notStarted,
   saveProgress,
+  setWork,
   stepOf,
   updateVisit,
   useLesson,
@@ -52,7 +55,7 @@ export function showNextClue(): void {
 }
 
 export function noteSolutionShown(): void {
-  useLesson.setState({ wasSolutionShown: true });
+  markSolutionShown();
   noteWork(get().stepIndex, { shown: true });
 }
 
@@ -81,7 +84,7 @@ function noteWork(index: number, change: StepWork): void {
   const before = helpIn(get().work);
   const work = addWork(get().work, { [index]: change });
   const after = helpIn(work);
-  useLesson.setState({ work });
+  setWork(work);
   updateResult(({ hints, solutions }) => ({
     hints: hints + after.hints - before.hints,
     solutions: solutions + after.solutions - before.solutions,
@@ -105,7 +108,7 @@ function loadWork(lesson: Lesson, state: LessonState): void {
   const isNewAttempt = lesson.attempt !== undefined && state.busy === 'beginning' && state.stepIndex === 0;
   const startsOver = result !== undefined && (state.startsOver || isNewAttempt);
   const attempt = lesson.attempt ?? (result?.attempt ?? 0) + (startsOver ? 1 : 0);
-  useLesson.setState({ attempt, work: { ...savedWork(result, lesson, attempt) } });
+  loadAttempt(attempt, { ...savedWork(result, lesson, attempt) });
   if (startsOver) updateResult(() => ({}));
 }
 
@@ -116,7 +119,7 @@ useLesson.subscribe((state, before) => {
   // Another tab may work on the same attempt.
   if (progress.results !== before.progress.results) {
     const saved = savedWork(progress.results?.[lesson.id], lesson, attempt);
-    if (saved !== work) useLesson.setState({ work: addWork(work, saved) });
+    if (saved !== work) setWork(addWork(work, saved));
   }
   const isSolved = lesson.steps[reached]?.kind === 'challenge' && visits[reached]?.isDone === true;
   if (isSolved && !workOf(get(), reached).solved) noteWork(reached, { solved: true });

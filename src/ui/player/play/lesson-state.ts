@@ -10,15 +10,15 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { abortable, unlessAborted } from '../../state/abortable.ts';
-import { forgetResumption, hasLesson, useActivity } from '../../state/activity/activity.ts';
+import { forgetResumption, hasLesson, prepareResumedActivity, useActivity } from '../../state/activity/activity.ts';
 import { enterHistory } from '../../state/activity/browser-history.ts';
 import { atActivityEnd, duringActivity, enterActivity, leaveActivity } from '../../state/activity/switching.ts';
-import { useClusterOwner } from '../../state/cluster-owner.ts';
+import { assignCluster } from '../../state/cluster-owner.ts';
 import { onNewSession, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { choosePanel, closeGuide, expandPanel, showGuide } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
-import { useGuide } from '../../state/guide.ts';
+import { setEditingLesson } from '../../state/guide.ts';
 import { useOpening } from '../../state/opening.ts';
 import { holdForSetup } from '../../state/setup-hold.ts';
 import { asScripted, noteUserWork } from '../../state/stored-work.ts';
@@ -34,11 +34,19 @@ import {
 import { practisingStudent } from '../homework/practice.ts';
 import {
   type AssignedItem,
+  advanceToStep,
+  beginChallengeStep,
+  beginRebuilding,
+  beginStepAfresh,
   isGraded,
   type LessonState,
   notStarted,
+  replaceLesson,
+  requestBrowserPage,
   saveProgress,
+  setBusy,
   stepOf,
+  turnToStep,
   updateVisit,
   useLesson,
   type Visit,
@@ -52,8 +60,8 @@ import { hideFault, isDiagnosing } from './incident-state.ts';
 import { closeFiles, copyFiles, keepingFiles, noteGivenFiles, openFiles, returnFiles } from './learner-files.ts';
 import { interruptHosts, latestSnapshot, performAll, runSetup } from './lesson-moves.ts';
 import { noteCompletion, noteSolutionShown } from './lesson-record.ts';
-import { type RestoreReason, useObstacle } from './obstacle-store.ts';
-import { hasDrifted, resumeDrift, stopWatchingObstacles, watchObstacles } from './obstacle-watch.ts';
+import { type RestoreReason, resumeDrift, setRestored } from './obstacle-store.ts';
+import { hasDrifted, stopWatchingObstacles, watchObstacles } from './obstacle-watch.ts';
 import { activityOf, keepSavingLesson } from './saved-lesson.ts';
 import { startStepFocus } from './step-focus.ts';
 import { showPlace } from './step-places.ts';
@@ -73,7 +81,6 @@ import { settingsOf } from './step-settings.ts';
 import { noteStory } from './step-story.ts';
 
 const get = useLesson.getState;
-const set = useLesson.setState;
 
 const shownEventCount = (): number => useCluster.getState().snapshot?.eventCount ?? 0;
 
@@ -98,8 +105,8 @@ export function beginLesson(lesson: Lesson, beginning: Beginning = { startsOver:
   joinActivity();
   const student = assigned?.student ?? practisingStudent(lesson.id);
   openFiles({ lesson: lesson.id, student }, stepIndex, isRepeated ? 'repeated' : 'new');
-  set({ ...next, reached: stepIndex, busy: 'beginning' });
-  useGuide.setState({ editingLesson: false });
+  replaceLesson({ ...next, reached: stepIndex, busy: 'beginning' });
+  setEditingLesson(false);
   closeDialog();
   showGuide();
   const begin = async (signal: AbortSignal): Promise<void> => {
@@ -135,7 +142,7 @@ export function beginLessonAt(lesson: Lesson, wanted: number): Promise<void> {
 async function beginInNewCluster(lesson: Lesson, index: number, signal: AbortSignal): Promise<void> {
   const starts = await buildCluster(lesson, index, signal);
   if (starts) noteNewCluster(starts);
-  set({ busy: null });
+  setBusy(null);
   if (starts) await showStep(index);
 }
 
@@ -163,8 +170,7 @@ function jumpToStep(index: number): void {
   void keepingFiles(() => {
     stopWatching();
     const passed = [...skipped.filter((one) => one < index), ...stepsBetween(firstOpen, index)];
-    const { watched, visits, review } = notStarted;
-    set({ watched, visits, review, stepIndex: index, reached: index, skipped: passed, busy: 'beginning' });
+    beginStepAfresh(index, passed);
     clearScene();
     return runJob((signal) => beginInNewCluster(lesson, index, signal));
   });
@@ -183,19 +189,19 @@ async function rebuildStep(reason: RestoreReason, signal: AbortSignal): Promise<
   void recordUnsolved();
   stopWatching();
   clearScene();
-  set({ stepIndex: reached, review: null, busy: 'beginning' });
-  useObstacle.setState({ restored: reason });
+  beginRebuilding(reached);
+  setRestored(reason);
   const starts = await buildCluster(lesson, reached, signal);
   if (!starts) {
-    useObstacle.setState({ restored: null });
+    setRestored(null);
     updateVisit(reached, { start: null });
-    set({ busy: null });
+    setBusy(null);
     return false;
   }
   noteNewCluster(starts);
   startVisit(reached);
-  set({ busy: null });
-  useObstacle.setState({ restored: reason });
+  setBusy(null);
+  setRestored(reason);
   void showStep(reached);
   await playOpening(signal);
   return true;
@@ -291,7 +297,7 @@ export async function resumeLesson(
   const stepIndex = Math.max(0, Math.min(Math.trunc(saved.shownStep), index));
   const { review, skipped } = saved;
   openFiles({ lesson: lesson.id, student: assigned?.student ?? practisingStudent(lesson.id) }, index, 'restored');
-  set({ ...notStarted, lesson, assigned, stepIndex, reached: index, review, skipped });
+  replaceLesson({ ...notStarted, lesson, assigned, stepIndex, reached: index, review, skipped });
   for (const [step, visit] of visits) updateVisit(step, visit);
   // The cluster may have been saved while it was waiting for them.
   void asScripted(returnFiles);
@@ -305,9 +311,9 @@ export async function resumeLesson(
     const shown = visitOf(get()).start ?? snapshot;
     if (stepIndex < length) showScene({ ...settingsOf(lesson, stepIndex, shown), view, url: null });
   }
-  useActivity.setState({ title: lesson.title, phase: 'preparing' });
+  prepareResumedActivity(lesson.title);
   if (isLost) void restoreCluster();
-  else set({ busy: null });
+  else setBusy(null);
   followEarlierRequest();
 }
 
@@ -329,7 +335,7 @@ function endLesson(): void {
   clearScene();
   // The same incident may be about to begin again.
   if (!hasLesson() || useActivity.getState().phase === 'ready') void revealWithheld();
-  set(notStarted);
+  replaceLesson(notStarted);
   closeGuide();
 }
 
@@ -350,14 +356,14 @@ function revisit(index: number): void {
   void showStep(index);
   // Graded work stays where it is, and so do the jobs that it runs.
   if (isGraded(get())) return;
-  if (get().busy !== 'beginning') set({ busy: null });
+  if (get().busy !== 'beginning') setBusy(null);
   void runJob((signal) => showPlace(signal).then(followEarlierRequest));
 }
 
 function enterChallenge(lesson: Lesson, index: number): Promise<void> {
   stopWatching();
   setPlaying(false);
-  set({ stepIndex: index, reached: index, watched: notStarted.watched, busy: 'beginning' });
+  beginChallengeStep(index);
   return runJob((signal) => beginInNewCluster(lesson, index, signal));
 }
 
@@ -369,7 +375,7 @@ async function showStep(index: number): Promise<void> {
   if (!lesson || !step || !snapshot) return;
   const isNew = index >= reached && !visits[index];
   if (isNew) startVisit(index);
-  set({ stepIndex: index });
+  turnToStep(index);
   showScene(settingsOf(lesson, index, visitOf(get()).start ?? snapshot));
   if (!isNew) return;
   noteProgress(lesson, index);
@@ -396,7 +402,7 @@ function startVisit(index: number, saved?: Partial<Visit>): void {
   const step = lesson.steps[index];
   const { start = snapshot, history = historyFrom(snapshot) } = saved ?? {};
   watchObstacles(lesson, index, snapshot);
-  if (!isResumed) set({ stepIndex: index, reached: index });
+  if (!isResumed) advanceToStep(index);
   updateVisit(index, { start, history, solvedIn: undefined, hasRunSolution: false });
   // A lesson may have been saved between meeting its goals and the end of its story.
   updateVisit(index, { isUnfolding: isResumed && isWatchedToEnd(lesson, index), story: undefined });
@@ -434,17 +440,17 @@ const SHOWN_MOVE_MS = 1500;
 
 async function playMoves(moves: readonly Move[], busy: 'running' | 'showing', signal: AbortSignal): Promise<void> {
   const { start } = visitOf(get());
-  set({ busy });
+  setBusy(busy);
   const resolved = start ? moves.map((move) => withRoles(move, start)) : moves;
   if (busy === 'showing') interruptHosts(resolved);
   try {
     await unlessAborted(signal, performAll(resolved, signal, busy === 'showing' ? SHOWN_MOVE_MS : 0));
   } finally {
-    if (!signal.aborted) set({ busy: null });
+    if (!signal.aborted) setBusy(null);
   }
   // The actions may have created the step's page, or changed it.
   const { browserRequest } = get();
-  if (stepOf(get())?.url && browserRequest) set({ browserRequest: { ...browserRequest } });
+  if (stepOf(get())?.url && browserRequest) requestBrowserPage(browserRequest.url);
 }
 
 /** Goes to the next step, or completes the lesson. */
@@ -463,7 +469,7 @@ function openNextStep(): void {
   clearScene();
   noteCompletion(lesson);
   if (get().reached < length) return startVisit(length);
-  set({ stepIndex: length });
+  turnToStep(length);
   void runJob(showPlace);
 }
 
@@ -481,7 +487,7 @@ async function rewindStep(signal: AbortSignal): Promise<void> {
     return void (await rebuildStep('asked', signal));
   const beganAfter = visitOf(get()).start?.eventCount ?? 0;
   stopWatchingGoals();
-  set({ busy: 'running' });
+  setBusy('running');
   // A line that was typed behind a waiting command would run in the restarted step.
   for (const [host] of terminalHistories()) send({ type: 'terminal-interrupt', host });
   // Several events can share one virtual time, so the target is an event and not a time.
@@ -496,7 +502,7 @@ async function rewindStep(signal: AbortSignal): Promise<void> {
   const isStuck =
     !isIncident(lesson) && (moves.length > 0 || hasDrifted()) && !(await unlessAborted(signal, wouldComplete(moves)));
   if (isStuck) return void (await rebuildStep('restart', signal));
-  set({ busy: null });
+  setBusy(null);
   if (step.run) await playOpening(signal);
   else holdTime();
 }
@@ -510,7 +516,7 @@ export async function showSolution(): Promise<void> {
 }
 
 async function playSolution(lesson: Lesson, step: Step, signal: AbortSignal): Promise<void> {
-  set({ busy: 'showing' });
+  setBusy('showing');
   await unlessAborted(signal, recordUnsolved());
   noteSolutionShown();
   const { moves, foul } = get().watched;
@@ -532,5 +538,5 @@ useLesson.subscribe(({ busy }) => holdForSetup(busy === 'beginning'));
 onNewSession(() => {
   if (get().busy !== 'beginning') return closeFiles();
   hideFault();
-  useClusterOwner.setState({ student: get().assigned?.student ?? practisingStudent(get().lesson?.id) });
+  assignCluster(get().assigned?.student ?? practisingStudent(get().lesson?.id));
 });

@@ -1,4 +1,4 @@
-/** What is in the way of the furthest step, and what was done about it. `obstacle-watch.ts` and `lesson-state.ts` write it. */
+/** What is in the way of the furthest step, and what was done about it. */
 import { create } from 'zustand';
 import type { Drift } from '../../../course/dead-ends/drift.ts';
 import type { Obstacle } from '../../../course/dead-ends/obstacle.ts';
@@ -22,3 +22,18 @@ export const useObstacle = create<ObstacleState>()(() => ({
   restored: null,
   drifts: {},
 }));
+
+export const showObstacle = (obstacle: Obstacle | null): void => useObstacle.setState({ obstacle });
+export const setDiffers = (differs: boolean): void => useObstacle.setState({ differs });
+export const setRestored = (restored: RestoreReason | null): void => useObstacle.setState({ restored });
+export const forgetObstacles = (): void =>
+  useObstacle.setState({ obstacle: null, differs: false, restored: null, drifts: {} });
+
+/** A step begins without a notice. */
+export function noteStartingDrift(index: number, drift: Drift): void {
+  useObstacle.setState(({ drifts }) => ({ obstacle: null, restored: null, drifts: { ...drifts, [index]: drift } }));
+}
+
+export function resumeDrift(index: number, drift: Drift | null): void {
+  useObstacle.setState({ drifts: drift ? { [index]: drift } : {} });
+}

@@ -4,7 +4,7 @@
  * and then stays for as long as it is true.
  */
 
-import { type Drift, DriftWatch, driftAt } from '../../../course/dead-ends/drift.ts';
+import { DriftWatch, driftAt } from '../../../course/dead-ends/drift.ts';
 import { obstacleOf } from '../../../course/dead-ends/obstacle.ts';
 import { type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
@@ -12,7 +12,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { useLesson, visitOf } from '../store/lesson-store.ts';
 import { hasActionSettled } from './action-settled.ts';
-import { useObstacle } from './obstacle-store.ts';
+import { forgetObstacles, noteStartingDrift, setDiffers, showObstacle, useObstacle } from './obstacle-store.ts';
 import { wouldComplete } from './step-rehearsal.ts';
 
 interface Watching {
@@ -33,7 +33,7 @@ const REHEARSAL_PAUSE_MS = 1000;
 /** Forgets the cluster, because the lesson ends or loads another one. */
 export function stopWatchingObstacles(): void {
   watching = null;
-  useObstacle.setState({ obstacle: null, differs: false, restored: null, drifts: {} });
+  forgetObstacles();
 }
 
 /** A step that begins again takes up the drift that it first began with. */
@@ -45,11 +45,7 @@ export function watchObstacles(lesson: Lesson, index: number, start: Snapshot): 
   const watch = new DriftWatch(lesson, index, start, drift);
   watch.observe(start, false);
   watching = { step, watch, wasDone: false, rehearsed: null, isRehearsing: false };
-  useObstacle.setState({ obstacle: null, restored: null, drifts: { ...drifts, [index]: drift } });
-}
-
-export function resumeDrift(index: number, drift: Drift | null): void {
-  useObstacle.setState({ drifts: drift ? { [index]: drift } : {} });
+  noteStartingDrift(index, drift);
 }
 
 export const hasDrifted = (): boolean => (watching?.watch.differences.length ?? 0) > 0;
@@ -74,13 +70,13 @@ function publish(): void {
   const known = useObstacle.getState();
   const isSettled = hasActionSettled();
   const obstacle = isSettled || known.obstacle ? currentObstacle() : null;
-  if (JSON.stringify(obstacle) !== JSON.stringify(known.obstacle)) useObstacle.setState({ obstacle });
+  if (JSON.stringify(obstacle) !== JSON.stringify(known.obstacle)) showObstacle(obstacle);
   const differs =
     (isSettled || known.differs) &&
     watching?.step.kind !== 'challenge' &&
     !isPast(useCluster.getState()) &&
     hasDrifted();
-  if (differs !== known.differs) useObstacle.setState({ differs });
+  if (differs !== known.differs) setDiffers(differs);
 }
 
 /** Also starts a rehearsal if the latest is out of date. Its verdict holds until the next has one. */

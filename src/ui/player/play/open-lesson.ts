@@ -9,7 +9,7 @@ import { duringActivity, resumeWork } from '../../state/activity/switching.ts';
 import { workOn } from '../../state/activity/work-on.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { expandPanel } from '../../state/dock.ts';
-import { useGuide } from '../../state/guide.ts';
+import { setEditingLesson } from '../../state/guide.ts';
 import { storedWork } from '../../state/stored-work.ts';
 import { lessonWithId } from '../store/lesson-lookup.ts';
 import { isGraded, saveProgress, useLesson } from '../store/lesson-store.ts';
@@ -49,7 +49,7 @@ export function openAsked(lesson: Lesson, asked: { step?: number; repeats?: bool
     const end = startsOver ? completingStep(lesson) : lesson.steps.length;
     if (!work || isBehind || (asked.repeats && (work.view.step ?? 0) >= end)) return begin();
     closeDialog();
-    useGuide.setState({ editingLesson: false });
+    setEditingLesson(false);
     // The lesson's cluster may have gone on in free play, and got more files there.
     void copyFiles();
     if (!isIncident(lesson) && !isPuzzle(id)) saveProgress({ last: id });

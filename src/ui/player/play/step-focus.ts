@@ -11,8 +11,8 @@ import type { Finding } from '../../../protocol/finding.ts';
 import { historyKey, useCluster } from '../../state/cluster-store.ts';
 import { releaseStepRows } from '../../state/dock.ts';
 import { isFollowing } from '../../state/followed.ts';
-import { useGuide } from '../../state/guide.ts';
-import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { limitUndo, noteStepBegan, useGuide } from '../../state/guide.ts';
+import { hidePageParts, setSidebarSpare } from '../../state/hidden-parts.ts';
 import { limitTerms } from '../../state/pending-terms.ts';
 import { useSettings } from '../../state/settings.ts';
 import { dismissRecaps, useStories } from '../../state/stories.ts';
@@ -72,10 +72,10 @@ function isNewTrouble({ code, severity, since }: Finding): boolean {
 function hideParts(): void {
   const state = useLesson.getState();
   const [hidden, step] = [partsToHide(), stepOf(state)];
-  useHiddenParts.setState({ hidden });
+  hidePageParts(hidden);
   limitTerms(state.lesson && termsInLesson(state.lesson, state.stepIndex, lessonSources));
   const speaksFreely = !step || hidden.length === 0 || namedParts(step, []).includes('caption');
-  useGuide.setState({ stepBeganAt: speaksFreely ? null : (visitOf(state, state.reached).start?.now ?? 0) });
+  noteStepBegan(speaksFreely ? null : (visitOf(state, state.reached).start?.now ?? 0));
 }
 
 /** Outside a lesson, a scene may hide parts of its own. */
@@ -101,19 +101,18 @@ function undoFloorOf(state: LessonState): number {
 }
 
 function noteUndoFloor(): void {
-  const [state, guide] = [useLesson.getState(), useGuide.getState()];
+  const state = useLesson.getState();
   const undoFloor = undoFloorOf(state);
   const first = Object.values(state.visits).find(({ history }) => history)?.history;
   const setupEnd = first?.openedAfter ?? first?.start.eventCount ?? undoFloor;
-  if (undoFloor !== guide.undoFloor || setupEnd !== guide.setupEnd) useGuide.setState({ undoFloor, setupEnd });
+  limitUndo(undoFloor, setupEnd);
 }
 
 /** Follows the lesson from now on. */
 export function startStepFocus(): void {
   useLesson.subscribe((state, before) => {
     if (state.lesson !== before.lesson || state.busy === 'beginning') hasExplored = false;
-    if (state.lesson !== before.lesson)
-      useHiddenParts.setState({ isSidebarSpare: state.lesson !== null && !needsSidebar(state.lesson) });
+    if (state.lesson !== before.lesson) setSidebarSpare(state.lesson !== null && !needsSidebar(state.lesson));
     const isNewVisit = visitOf(state, state.reached).start !== visitOf(before, before.reached).start;
     if (isNewVisit) detour = 'none';
     if (isNewVisit || state.lesson !== before.lesson || state.stepIndex !== before.stepIndex) hideParts();

@@ -1,11 +1,11 @@
 /** Chooses the panels that a lesson's step asks for. */
 
 import { asksForHistory } from '../../../course/format/lesson.ts';
-import { useAskedPanels } from '../../state/asked-panels.ts';
+import { askForPanels } from '../../state/asked-panels.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { arrangeForStep, setTerminalHost } from '../../state/dock.ts';
-import { useRaftPanel } from '../../state/raft-panel.ts';
-import { useSidePanel } from '../../state/side-panel.ts';
+import { chooseRaftPanel } from '../../state/raft-panel.ts';
+import { setHistoryOpen } from '../../state/side-panel.ts';
 import type { StepSettings } from './step-settings.ts';
 
 export function openStepPanels({ panels, host, rows }: StepSettings): void {
@@ -23,8 +23,8 @@ export function openStepPanels({ panels, host, rows }: StepSettings): void {
     },
   );
   if (host !== null) setTerminalHost(host);
-  useAskedPanels.setState({ panels: [...panels] });
-  useSidePanel.setState({ historyOpen: asksForHistory(panels) });
+  askForPanels([...panels]);
+  setHistoryOpen(asksForHistory(panels));
   const raftPanel = panels.find((panel) => panel === 'log' || panel === 'messages');
-  if (raftPanel) useRaftPanel.setState({ raftPanel });
+  if (raftPanel) chooseRaftPanel(raftPanel);
 }

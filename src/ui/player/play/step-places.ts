@@ -8,7 +8,7 @@ import { unlessAborted } from '../../state/abortable.ts';
 import { useCluster, wantedTime } from '../../state/cluster-store.ts';
 import { storeUntil } from '../../state/first-paint.ts';
 import { call } from '../../state/worker-client.ts';
-import { isGraded, type LessonState, useLesson } from '../store/lesson-store.ts';
+import { isGraded, type LessonState, setReview, useLesson } from '../store/lesson-store.ts';
 import type { Moment } from '../store/step-history.ts';
 import { stopWatchingGoals, watchGoals } from './goal-watch.ts';
 import { holdTime, playUnlessHeld } from './step-scene.ts';
@@ -26,7 +26,7 @@ export async function showPlace(signal: AbortSignal): Promise<void> {
   if (!place && !get().review) return;
   const cluster = useCluster.getState();
   const review = get().review ?? { branch: cluster.branch, wasPlaying: wantedTime(cluster).playing };
-  useLesson.setState({ review });
+  setReview(review);
   stopWatchingGoals();
   // This pauses, and shows the branch's newest moment.
   await unlessAborted(signal, showBranch(review.branch));
@@ -41,7 +41,7 @@ export async function showPlace(signal: AbortSignal): Promise<void> {
     const isThere = snapshot !== null && snapshot.now >= now && snapshot.eventCount >= eventCount;
     return isThere && branch === review.branch && time.newest === null;
   }, signal);
-  useLesson.setState({ review: null });
+  setReview(null);
   watchGoals();
   if (review.wasPlaying) playUnlessHeld();
   else holdTime();

@@ -4,16 +4,16 @@ import type { Step } from '../../../course/format/lesson.ts';
 import { setStepByStep } from '../../actions/step-by-step.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useActivity } from '../../state/activity/activity.ts';
-import { useAskedPanels } from '../../state/asked-panels.ts';
+import { askForPanels } from '../../state/asked-panels.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { endStepArrangement } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
 import { eventsAfter } from '../../state/event-log.ts';
-import { useGuide } from '../../state/guide.ts';
+import { offerSnippets } from '../../state/guide.ts';
 import { onCommandNeedsTime } from '../../state/paused-commands.ts';
-import { useSpotlight } from '../../state/spotlight.ts';
+import { spotlightStep } from '../../state/spotlight.ts';
 import { useStories } from '../../state/stories.ts';
-import { useLesson } from '../store/lesson-store.ts';
+import { requestBrowserPage } from '../store/lesson-store.ts';
 import { openStepPanels } from './step-panels.ts';
 import type { StepSettings } from './step-settings.ts';
 
@@ -28,11 +28,11 @@ export function showScene(settings: StepSettings): void {
   // The inspector takes room from a picture that the step is about to explain.
   if (cluster.view !== view || spotlight.length > 0) cluster.select(null);
   cluster.setView(view);
-  useSpotlight.setState({ names: spotlight, pointed: null });
+  spotlightStep(spotlight);
   showDrawings(settings.draw);
-  useGuide.setState({ snippets: settings.snippets });
+  offerSnippets(settings.snippets);
   openStepPanels(settings);
-  if (url !== null) useLesson.setState({ browserRequest: { url } });
+  if (url !== null) requestBrowserPage(url);
 }
 
 /** Lets time run, story step by story step if the lesson's step asks for that. */
@@ -72,11 +72,11 @@ export function releaseTimeInFreePlay(): void {
 
 /** Undoes what a step has set. Time stays as it is. */
 export function clearScene(): void {
-  useSpotlight.setState({ names: [], pointed: null });
+  spotlightStep([]);
   showDrawings();
-  useGuide.setState({ snippets: [] });
+  offerSnippets([]);
   endStepArrangement();
-  useAskedPanels.setState({ panels: null });
+  askForPanels(null);
   setStepping(false);
   heldAfter = null;
 }

@@ -11,7 +11,7 @@ import { LACK_KINDS } from '../../../protocol/sheet-trial.ts';
 import { fetchLinked } from '../../actions/fetch-text.ts';
 import { fileAddress } from '../../actions/file-address.ts';
 import { unlessAborted } from '../../state/abortable.ts';
-import { settleActivity, useActivity } from '../../state/activity/activity.ts';
+import { nameActivity, settleActivity, showActivityNote, useActivity } from '../../state/activity/activity.ts';
 import type { ActivityOf } from '../../state/activity/record.ts';
 import {
   atActivityEnd,
@@ -30,7 +30,16 @@ import { loadScenario } from '../../state/worker-client.ts';
 import { newSheet } from './new-sheet.ts';
 import { revisedSheet } from './revised-sheet.ts';
 import { readSavedSheet, type SavedSheet } from './saved-sheet.ts';
-import { NO_SHEET, type Open, type SheetState, savedDetails, titleOf, useSheet } from './sheet-store.ts';
+import {
+  loadSheet,
+  type Open,
+  reviseSheet,
+  type SheetState,
+  savedDetails,
+  titleOf,
+  unloadSheet,
+  useSheet,
+} from './sheet-store.ts';
 
 /** Throws an error with a message for the user. */
 export function parseSheet(saved: SavedSheet): Open {
@@ -43,10 +52,10 @@ export function parseSheet(saved: SavedSheet): Open {
 }
 
 export function showSheet(open: Open, ends: SheetState['ends'] = {}): void {
-  atActivityEnd(() => void useSheet.setState(NO_SHEET));
-  useSheet.setState({ ...NO_SHEET, open, ends });
+  atActivityEnd(() => void unloadSheet());
+  loadSheet(open, ends);
   expandPanel('lesson');
-  useActivity.setState({ title: titleOf(open.sheet) });
+  nameActivity(titleOf(open.sheet));
   settleActivity({ details: savedDetails(useSheet.getState()) });
 }
 
@@ -86,16 +95,13 @@ function revise({ document: latest }: SavedSheet): void {
   const open = parseSheet({ ...own.saved, document });
   const textOf = ({ source, pages = [] }: SheetDocument): string => source + pages.map((page) => page.source).join('');
   const isChanged = textOf(document) !== textOf(own.saved.document);
-  useSheet.setState({ open, ends, ...(isChanged && { runs: {}, verdicts: {} }) });
-  if (isChanged)
-    useActivity.setState({
-      title: titleOf(open.sheet),
-      note: t`The sheet has changed. Your cluster is as you left it.`,
-    });
+  reviseSheet(open, ends, isChanged);
+  if (!isChanged) return;
+  nameActivity(titleOf(open.sheet));
+  showActivityNote(t`The sheet has changed. Your cluster is as you left it.`);
 }
 
-const noteUnfetched = (): void =>
-  useActivity.setState({ note: t`The sheet could not be fetched, so this is your saved copy.` });
+const noteUnfetched = (): void => showActivityNote(t`The sheet could not be fetched, so this is your saved copy.`);
 
 /** Starts the open sheet again, with the user's corrections, hosts and files. */
 export async function restartSheet(saved: SavedSheet): Promise<void> {

@@ -6,7 +6,7 @@ import { readSheet } from '../../../course/sheets/read-sheet.ts';
 import type { Part, Sheet, SheetDocument } from '../../../course/sheets/sheet.ts';
 import type { PartVerdict } from '../../../protocol/sheet-trial.ts';
 import type { ChosenFile } from '../../components/chosen-files.ts';
-import { useActivity } from '../../state/activity/activity.ts';
+import { saveActivityDetails, useActivity } from '../../state/activity/activity.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
 import { type PartEnd, type PartEvent, type PartRun, reducePart } from './part-state.ts';
 import type { SavedSheet } from './saved-sheet.ts';
@@ -30,7 +30,7 @@ export interface SheetState {
   offeredFiles: readonly ChosenFile[] | null;
 }
 
-export const NO_SHEET = {
+const NO_SHEET = {
   open: null,
   goal: null,
   ends: {},
@@ -48,6 +48,27 @@ export const savedDetails = ({ open, ends }: SheetState): { sheet?: SavedSheet; 
   sheet: open?.saved,
   sheetEnds: ends,
 });
+
+export const loadSheet = (open: Open, ends: SheetState['ends']): void => useSheet.setState({ ...NO_SHEET, open, ends });
+export const unloadSheet = (): void => useSheet.setState(NO_SHEET);
+
+/** Takes a newer version of the open sheet. Runs and verdicts hold only for the text that they were made with. */
+export function reviseSheet(open: Open, ends: SheetState['ends'], isChanged: boolean): void {
+  useSheet.setState({ open, ends, ...(isChanged && { runs: {}, verdicts: {} }) });
+}
+
+/** Takes the open sheet with a further page, which the earlier trial did not cover. */
+export const extendSheet = (open: Open, ends: SheetState['ends']): void =>
+  useSheet.setState({ open, ends, verdicts: {} });
+export const forgetVerdicts = (): void => useSheet.setState({ verdicts: {} });
+
+/** Asks the panel to scroll to a block. The panel answers with null. */
+export const revealBlock = (goal: SheetState['goal']): void => useSheet.setState({ goal });
+export const offerFiles = (offeredFiles: SheetState['offeredFiles']): void => useSheet.setState({ offeredFiles });
+
+export function allowPicturesFrom(host: string): void {
+  useSheet.setState(({ pictureHosts }) => ({ pictureHosts: [...pictureHosts, host] }));
+}
 
 function changeDocument(change: (document: SheetDocument) => Partial<SheetDocument>): void {
   const { open } = useSheet.getState();
@@ -95,5 +116,5 @@ useSheet.subscribe((state, before) => {
   const { activity, phase } = useActivity.getState();
   const isChanged = state.open !== before.open || state.ends !== before.ends;
   if (isChanged && state.open && activity.kind === 'sheet' && phase === 'ready')
-    useActivity.setState({ details: savedDetails(state) });
+    saveActivityDetails(savedDetails(state));
 });

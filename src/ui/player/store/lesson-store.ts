@@ -86,8 +86,37 @@ export const notStarted: Omit<LessonState, 'progress'> = {
 };
 
 export const useLesson = create<LessonState>()(() => ({ ...notStarted, progress: readProgress() }));
+const set = useLesson.setState;
 
-onProgressFromOtherTab((progress) => useLesson.setState({ progress }));
+onProgressFromOtherTab((progress) => set({ progress }));
+
+/** Replaces everything but the progress, when a lesson begins, is resumed or ends. */
+export const replaceLesson = (state: typeof notStarted): void => set(state);
+
+export const setBusy = (busy: LessonState['busy']): void => set({ busy });
+export const turnToStep = (stepIndex: number): void => set({ stepIndex });
+export const advanceToStep = (index: number): void => set({ stepIndex: index, reached: index });
+export const setReview = (review: LessonState['review']): void => set({ review });
+
+/** Begins a step in a new cluster, and forgets all visits. */
+export function beginStepAfresh(index: number, skipped: readonly number[]): void {
+  const { watched, visits, review } = notStarted;
+  set({ watched, visits, review, stepIndex: index, reached: index, skipped, busy: 'beginning' });
+}
+
+/** Begins a challenge in a new cluster, and keeps the visits before it. */
+export function beginChallengeStep(index: number): void {
+  set({ stepIndex: index, reached: index, watched: notStarted.watched, busy: 'beginning' });
+}
+
+/** Shows the furthest step while its cluster is built again. */
+export const beginRebuilding = (reached: number): void => set({ stepIndex: reached, review: null, busy: 'beginning' });
+
+export const loadAttempt = (attempt: number, work: Work): void => set({ attempt, work });
+export const setWork = (work: Work): void => set({ work });
+export const showGoals = (watched: StepState): void => set({ watched });
+export const markSolutionShown = (): void => set({ wasSolutionShown: true });
+export const requestBrowserPage = (url: string): void => set({ browserRequest: { url } });
 
 const unvisited: Visit = { start: null, isDone: false, cluesShown: 0, hasRunSolution: false };
 /** A step before the one at which a saved lesson was resumed. */
@@ -115,7 +144,7 @@ export function workOf(state: LessonState, index = state.stepIndex): StepWork {
 
 /** A new visit begins with the hints that this attempt has already used. */
 export function updateVisit(index: number, change: Partial<Visit>): void {
-  useLesson.setState((state) => {
+  set((state) => {
     const visit = state.visits[index] ?? { ...visitOf(state, index), cluesShown: workOf(state, index).hints ?? 0 };
     return { visits: { ...state.visits, [index]: { ...visit, ...change } } };
   });
@@ -144,6 +173,6 @@ export function canContinue(state: LessonState): boolean {
 
 export function saveProgress(change: Partial<Progress>): void {
   const progress = { ...useLesson.getState().progress, ...change };
-  useLesson.setState({ progress });
+  set({ progress });
   writeProgress(progress);
 }

@@ -6,7 +6,7 @@ import { inlineCode } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { namedObject } from '../../state/named-object.ts';
-import { useSpotlight } from '../../state/spotlight.ts';
+import { pointAtName, useSpotlight } from '../../state/spotlight.ts';
 import { Term } from './glossary/term.tsx';
 
 export function LessonText({ text }: { text: Text }): JSX.Element[] {
@@ -62,7 +62,7 @@ function Name({ name }: { name: string }): JSX.Element {
   const isHidden = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
   if (!ref || isHidden) return <strong className="font-bold">{name}</strong>;
   const point = (): void => {
-    useSpotlight.setState({ pointed: name });
+    pointAtName(name);
     useCluster.getState().setHover(ref);
   };
   return (
@@ -84,6 +84,6 @@ function Name({ name }: { name: string }): JSX.Element {
 
 function stopPointing(name: string): void {
   if (useSpotlight.getState().pointed !== name) return;
-  useSpotlight.setState({ pointed: null });
+  pointAtName(null);
   useCluster.getState().setHover(null);
 }

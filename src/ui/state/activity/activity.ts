@@ -91,6 +91,32 @@ export function activityUntil(condition: (state: ActivityState) => boolean): Pro
 /** Resolves once no activity is loading or building its cluster. */
 export const activityReady = (): Promise<void> => activityUntil(({ phase }) => phase === 'ready');
 
+/** Replaces the whole state. Only `transition` may call it, because that ends the activity that is left. */
+export function replaceActivity(state: ActivityState): void {
+  useActivity.setState(state);
+}
+
+export const nameActivity = (title: string): void => useActivity.setState({ title });
+export const showActivityNote = (note: string): void => useActivity.setState({ note });
+export const saveActivityDetails = (details: SavedView): void => useActivity.setState({ details });
+export const setScripted = (isScripted: boolean): void => useActivity.setState({ isScripted });
+export const uncoverCluster = (): void => useActivity.setState({ hidesCluster: false });
+export const noteHome = (home: string | null): void => useActivity.setState({ home });
+export const setReplacedClusters = (replaced: ActivityRecord['replaced']): void => useActivity.setState({ replaced });
+
+/** Notes the activity's position, and leaves its phase and its cluster as they are. */
+export function moveActivity(activity: Activity, title = useActivity.getState().title): void {
+  useActivity.setState({ activity, title });
+}
+
+/** A talk decides with each of its stops which cluster is its own, and whether it drives that cluster. */
+export function moveTalk(stop: Pick<ActivityState, 'activity' | 'cluster' | 'title' | 'isScripted'>): void {
+  useActivity.setState(stop);
+}
+
+/** The code of a saved activity has taken over, in whichever phase. */
+export const prepareResumedActivity = (title: string): void => useActivity.setState({ title, phase: 'preparing' });
+
 /** The activity is about to replace its cluster. Until it is ready again, a reload returns to the old one. */
 export function prepareActivity(): void {
   if (useActivity.getState().phase === 'ready') useActivity.setState({ phase: 'preparing' });

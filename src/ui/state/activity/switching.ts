@@ -9,10 +9,10 @@ import { abortable, unlessAborted } from '../abortable.ts';
 import { useCluster } from '../cluster-store.ts';
 import { anyCluster } from '../first-cluster.ts';
 import { storeUntil } from '../first-paint.ts';
-import { useOpening } from '../opening.ts';
+import { dismissAutosaveNotice } from '../opening.ts';
 import { overridePresentationMode } from '../settings.ts';
 import { call } from '../worker-client.ts';
-import { type ActivityState, BEGINNING, settleActivity, useActivity } from './activity.ts';
+import { type ActivityState, BEGINNING, noteHome, replaceActivity, settleActivity, useActivity } from './activity.ts';
 import { enterHistory, type HistoryMove } from './browser-history.ts';
 import { isAutosaved } from './first-record.ts';
 import { type Activity, type ActivityRecord, FREE_PLAY, recordIn } from './record.ts';
@@ -72,7 +72,7 @@ export function transition(
   life = { controller: new AbortController(), endings: [] };
   const { signal } = life.controller;
   controller.abort();
-  useActivity.setState({ ...record, ...BEGINNING, ...state, signal });
+  replaceActivity({ ...record, ...BEGINNING, ...state, signal });
   if (left.kind === 'free' && useCluster.getState().isRecorded && isAutosaved()) void awaitHome();
   if (kind !== left.kind) overridePresentationMode(PRESENTATION_MODE[kind] ?? null);
   const ended = Promise.all(endings.map((ending) => ending(isClusterGone)));
@@ -89,7 +89,7 @@ export function duringActivity<Value>(work: (signal: AbortSignal) => Promise<Val
 /** The recorded first cluster gets its autosave entry only when the engine takes over. */
 async function awaitHome(): Promise<void> {
   await storeUntil(() => !useCluster.getState().isRecorded);
-  if (get().activity.kind !== 'free') useActivity.setState({ home: get().home ?? useCluster.getState().entry });
+  if (get().activity.kind !== 'free') noteHome(get().home ?? useCluster.getState().entry);
 }
 
 const homeOf = ({ activity, cluster, home }: ActivityRecord): string | null =>
@@ -146,7 +146,7 @@ async function reopen(cluster: string): Promise<SavedView | null> {
   const { kept } = await call({ call: 'open', moment: { copy: cluster } });
   if (kept?.is !== 'here') return null;
   // The user has gone back to it, so it needs no introduction.
-  useOpening.setState({ autosaveNotice: null });
+  dismissAutosaveNotice();
   return kept.view;
 }
 

@@ -9,7 +9,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { setTerminalHost } from '../../state/dock.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { causeFault } from '../../state/worker-client.ts';
-import { type ExampleStep, useExample } from './examples.ts';
+import { closeExample, type ExampleStep, goToExampleStep, useExample } from './examples.ts';
 
 export function ExampleBar({ className = '' }: { className?: string }): JSX.Element | null {
   const { example, step: index } = useExample();
@@ -30,7 +30,7 @@ export function ExampleBar({ className = '' }: { className?: string }): JSX.Elem
       const result = await causeFault(next.fault);
       if (!result.ok) return setError(result.error.message);
     }
-    useExample.setState({ step: index + 1 });
+    goToExampleStep(index + 1);
   };
   return (
     <section
@@ -48,13 +48,7 @@ export function ExampleBar({ className = '' }: { className?: string }): JSX.Elem
           {t`Run step ${number} of ${total}`}
         </Button>
       )}
-      <Button
-        variant="quiet"
-        size="small"
-        icon={X}
-        aria-label={t`Close these steps`}
-        onClick={() => useExample.setState({ example: null })}
-      />
+      <Button variant="quiet" size="small" icon={X} aria-label={t`Close these steps`} onClick={closeExample} />
     </section>
   );
 }

@@ -30,8 +30,12 @@ export interface Example {
 /** The example in progress, and the index of its next step. */
 export const useExample = create<{ example: Example | null; step: number }>()(() => ({ example: null, step: 0 }));
 
+export const beginExample = (example: Example): void => useExample.setState({ example, step: 0 });
+export const goToExampleStep = (step: number): void => useExample.setState({ step });
+export const closeExample = (): void => useExample.setState({ example: null });
+
 useCluster.subscribe((state, before) => {
-  if (state.sessionNumber !== before.sessionNumber) useExample.setState({ example: null });
+  if (state.sessionNumber !== before.sessionNumber) closeExample();
 });
 
 const NAMES = [

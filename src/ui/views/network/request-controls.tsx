@@ -20,7 +20,7 @@ import type { PublishedPort } from '../canvas/request/published-ports.ts';
 import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
 import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
 import type { StageSplit } from '../parts/columns/use-stage.ts';
-import { examplesFor, useExample } from './examples.ts';
+import { beginExample, examplesFor } from './examples.ts';
 import { useSender, useSendRequest } from './send-request.ts';
 import { type Depth, newestFirst, useNetworkView } from './shown-request.ts';
 import type { Subject } from './subject.ts';
@@ -143,7 +143,7 @@ function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Element {
     const { snapshot } = useCluster.getState();
     const items = (snapshot ? examplesFor(snapshot) : []).map((example) => ({
       label: example.title,
-      onAction: () => useExample.setState({ example, step: 0 }),
+      onAction: () => beginExample(example),
     }));
     return [{ items: items.length > 0 ? items : [{ label: t`This needs a swarm with a leader`, disabled: true }] }];
   };

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useEffect, useRef } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import { TabList } from '../../components/tabs.tsx';
-import { useRaftPanel } from '../../state/raft-panel.ts';
+import { chooseRaftPanel, useRaftPanel } from '../../state/raft-panel.ts';
 import { LogTable } from './log-table.tsx';
 import type { Manager } from './managers.ts';
 import { SequenceChart } from './sequence-chart.tsx';
@@ -17,7 +17,7 @@ export function DetailTabs(): JSX.Element {
         { id: 'log', label: t`Replicated log` },
       ]}
       active={useRaftPanel((state) => state.raftPanel)}
-      onChange={(raftPanel) => useRaftPanel.setState({ raftPanel })}
+      onChange={chooseRaftPanel}
       controls="raft-details"
     />
   );

@@ -8,7 +8,7 @@ import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFiltered } from '../../state/filter.ts';
 import type { Point } from '../../state/geometry.ts';
-import { useTools } from '../../state/tools.ts';
+import { chooseLink } from '../../state/tools.ts';
 import type { Manager } from './managers.ts';
 import { RingLabels } from './ring-labels.tsx';
 import { BUTTON_HEIGHT, layoutRing, layoutRoomyRing, pointOnLink } from './ring-layout.ts';
@@ -87,9 +87,7 @@ function Link({ a: [from, start], b: [to, end], radius }: { a: LinkEnd; b: LinkE
         isHeld ? t`Link between ${from} and ${to}` : t`Link between ${from} and ${to}. Click to cut it or slow it down.`
       }
       className={isHeld ? undefined : 'group cursor-pointer'}
-      onClick={({ clientX: x, clientY: y }) =>
-        isHeld || openMessageNear({ x, y }) || useTools.setState({ link: { from, to } })
-      }
+      onClick={({ clientX: x, clientY: y }) => isHeld || openMessageNear({ x, y }) || chooseLink({ from, to })}
     >
       <line {...line} stroke="transparent" strokeWidth={24} />
       <line

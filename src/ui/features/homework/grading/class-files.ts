@@ -15,16 +15,24 @@ import { decodeTextOrNull } from '../../../../lib/decode-text.ts';
 import type { ChosenFile } from '../../../components/chosen-files.ts';
 import { useOwnAssignments } from '../../../player/homework/own-assignments.ts';
 import { lessonSources } from '../../../player/store/course.ts';
-import { type ClassResults, type Copy, noClass, type ResultFile, useClassResults } from './results-store.ts';
+import {
+  addClassFiles,
+  adoptCopy,
+  type ClassResults,
+  type Copy,
+  clearClass,
+  type ResultFile,
+  rejectCopy,
+  reportClassFailure,
+  useClassResults,
+  whileReading,
+} from './results-store.ts';
 
 const get = useClassResults.getState;
-const set = useClassResults.setState;
 
 const courseSource: CourseSource = (id) => lessonSources.get(MERGED_LESSONS.get(id) ?? id);
 
 type SortedFile = ResultFile | Copy | RejectedFile;
-
-export const clearClass = (): void => set({ ...noClass, reading: get().reading });
 
 /** With `mayBeAnotherClass`, the files replace the present class if none of them belongs to its assignment. */
 export async function addFiles(
@@ -33,20 +41,16 @@ export async function addFiles(
 ): Promise<void> {
   await whileReading(async () => {
     const files = await readAll(await chosen);
-    if (files.length === 0) return set({ failure: t`There are no files in what you added.` });
+    if (files.length === 0) return reportClassFailure(t`There are no files in what you added.`);
     const results = files.filter((one) => 'text' in one);
     const copies = files.filter((one): one is Copy => 'assignment' in one && !('text' in one));
     const id = get().copy?.assignment.id ?? namedAssignment(get().results)?.id;
     if (mayBeAnotherClass && !results.some(({ assignment }) => assignment.id === id)) clearClass();
-    set((state) => ({
-      results: [...state.results, ...results.filter((one) => !state.results.some((old) => isSameFile(old, one)))],
-      foundCopies: replacingByName(state.foundCopies, copies),
-      unusable: replacingByName(
-        state.unusable.filter(({ file }) => !files.some((one) => one.file === file)),
-        files.filter((one) => 'reason' in one),
-      ),
-      isStopped: false,
-    }));
+    addClassFiles(
+      results,
+      copies,
+      files.filter((one) => 'reason' in one),
+    );
     const copy = get().copy ? undefined : trustedCopy(copies);
     if (copy) gradeAgainst(copy);
   });
@@ -56,8 +60,8 @@ export async function addFiles(
 export async function chooseCopyFile(chosen: readonly ChosenFile[]): Promise<void> {
   await whileReading(async () => {
     const [one] = await readAll(chosen);
-    if (one && 'reason' in one) set({ failure: `${one.file}: ${one.reason}` });
-    else if (!one || 'text' in one) set({ failure: t`This is not the file of an assignment or a lesson.` });
+    if (one && 'reason' in one) reportClassFailure(`${one.file}: ${one.reason}`);
+    else if (!one || 'text' in one) reportClassFailure(t`This is not the file of an assignment or a lesson.`);
     else gradeAgainst(one);
   });
 }
@@ -67,15 +71,12 @@ export function gradeAgainst(copy: Copy): void {
   const present = get().copy;
   if (present && isSameCopy(present, copy)) return;
   try {
-    const scheme = schemeOf(copy.assignment, courseSource);
-    set({ copy: { ...copy, scheme }, graded: [], expanded: [], isStopped: false, failure: '' });
+    adoptCopy(copy, schemeOf(copy.assignment, courseSource));
   } catch (error) {
     if (!(error instanceof BadLesson)) throw error;
-    set({ copy: null, graded: [], failure: error.message });
+    rejectCopy(error.message);
   }
 }
-
-export const forgetCopy = (): void => set({ copy: null, graded: [], failure: '' });
 
 /** Returns the assignment that most results name. */
 export function namedAssignment(results: readonly ResultFile[]): ResultFile['assignment'] | undefined {
@@ -104,24 +105,6 @@ function trustedCopy(added: readonly Copy[]): Copy | undefined {
 }
 
 const isSameCopy = (a: Copy, b: Copy): boolean => writeAssignment(a.assignment) === writeAssignment(b.assignment);
-
-/** A folder that is added again, after a late student's file has arrived, adds only that file. */
-const isSameFile = (a: ResultFile, b: ResultFile): boolean => a.file === b.file && a.text === b.text;
-
-function replacingByName<One extends { file: string | null }>(old: readonly One[], added: readonly One[]): One[] {
-  return [...old.filter(({ file }) => !added.some((one) => one.file === file)), ...added];
-}
-
-async function whileReading(read: () => Promise<void>): Promise<void> {
-  set({ reading: get().reading + 1, failure: '' });
-  try {
-    await read();
-  } catch (error) {
-    set({ failure: (error as Error).message });
-  } finally {
-    set({ reading: get().reading - 1 });
-  }
-}
 
 async function readAll(chosen: readonly ChosenFile[]): Promise<SortedFile[]> {
   const files: SortedFile[] = [];

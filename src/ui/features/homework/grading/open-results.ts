@@ -2,8 +2,8 @@
 import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { useOwnAssignments } from '../../../player/homework/own-assignments.ts';
 import { openDialog } from '../../../state/dialog.ts';
-import { clearClass, gradeAgainst } from './class-files.ts';
-import { useClassResults } from './results-store.ts';
+import { gradeAgainst } from './class-files.ts';
+import { clearClass, useClassResults } from './results-store.ts';
 
 /** The results that are there stay, unless they were added for another assignment. */
 export function openClassResults(assignment?: Assignment): void {

@@ -12,11 +12,11 @@ import { Logo } from '../../../components/logo.tsx';
 import { ProgressBar } from '../../../components/progress-bar.tsx';
 import { card } from '../../../components/surfaces.ts';
 import { closeDialog } from '../../../state/dialog.ts';
-import { addFiles, clearClass, forgetCopy, unusedCopies } from './class-files.ts';
+import { addFiles, unusedCopies } from './class-files.ts';
 import { CopyQuestion } from './copy-question.tsx';
 import { CsvDownload } from './csv-download.tsx';
 import { ExplainAgain } from './explain-again.tsx';
-import { useClassResults } from './results-store.ts';
+import { clearClass, forgetCopy, toggleGrading, useClassResults } from './results-store.ts';
 import { RosterView } from './roster-view.tsx';
 import { useGrading } from './use-grading.ts';
 import { useWatchedRun } from './watch-run.ts';
@@ -140,7 +140,7 @@ function Status({ roster, rejected }: { roster: Roster; rejected: number }): JSX
           </>
         )}
         {isWaiting && (
-          <Button size="small" onClick={() => useClassResults.setState({ isStopped: !isStopped, failure: '' })}>
+          <Button size="small" onClick={toggleGrading}>
             {isStopped ? t`Continue` : t`Cancel`}
           </Button>
         )}

@@ -38,7 +38,7 @@ export interface ClassResults {
   expanded: readonly GradedResult['result'][];
 }
 
-export const noClass: ClassResults = {
+const noClass: ClassResults = {
   copy: null,
   foundCopies: [],
   results: [],
@@ -52,6 +52,62 @@ export const noClass: ClassResults = {
 };
 
 export const useClassResults = create<ClassResults>()(() => noClass);
+const { getState: get, setState: set } = useClassResults;
+
+export const clearClass = (): void => set({ ...noClass, reading: get().reading });
+export const reportClassFailure = (failure: string): void => set({ failure });
+
+export async function whileReading(read: () => Promise<void>): Promise<void> {
+  set({ reading: get().reading + 1, failure: '' });
+  try {
+    await read();
+  } catch (error) {
+    reportClassFailure((error as Error).message);
+  } finally {
+    set({ reading: get().reading - 1 });
+  }
+}
+
+export function addClassFiles(
+  results: readonly ResultFile[],
+  copies: readonly Copy[],
+  unusable: readonly RejectedFile[],
+): void {
+  const isUsable = ({ file }: RejectedFile): boolean => [...results, ...copies].some((one) => one.file === file);
+  set((state) => ({
+    results: [...state.results, ...results.filter((one) => !state.results.some((old) => isSameFile(old, one)))],
+    foundCopies: replacingByName(state.foundCopies, copies),
+    unusable: replacingByName(
+      state.unusable.filter((old) => !isUsable(old)),
+      unusable,
+    ),
+    isStopped: false,
+  }));
+}
+
+/** A folder that is added again, after a late student's file has arrived, adds only that file. */
+const isSameFile = (a: ResultFile, b: ResultFile): boolean => a.file === b.file && a.text === b.text;
+
+function replacingByName<One extends { file: string | null }>(old: readonly One[], added: readonly One[]): One[] {
+  return [...old.filter(({ file }) => !added.some((one) => one.file === file)), ...added];
+}
+
+/** Starts the grading over, against this copy. */
+export function adoptCopy(copy: Copy, scheme: MarkingScheme): void {
+  set({ copy: { ...copy, scheme }, graded: [], expanded: [], isStopped: false, failure: '' });
+}
+
+export const rejectCopy = (failure: string): void => set({ copy: null, graded: [], failure });
+export const forgetCopy = (): void => rejectCopy('');
+
+export const noteGraded = (outcome: GradedResult | RejectedFile): void => set({ graded: [...get().graded, outcome] });
+export const failGrading = (failure: string): void => set({ isStopped: true, failure });
+export const toggleGrading = (): void => set({ isStopped: !get().isStopped, failure: '' });
+export const sortRoster = (sorting: Sorting): void => set({ sorting });
+
+export function setStudentExpanded(result: GradedResult['result'], isExpanded: boolean): void {
+  set(({ expanded }) => ({ expanded: isExpanded ? [...expanded, result] : expanded.filter((one) => one !== result) }));
+}
 
 // The results are never stored, so Reload and a Back that leaves the site ask first.
 protectWork(() => useClassResults.getState().results.length > 0);

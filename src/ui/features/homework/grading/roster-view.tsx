@@ -7,7 +7,7 @@ import { checkedText, checkHeading, countsOf } from '../../../../course/grading/
 import { Button } from '../../../components/button.tsx';
 import { Menu } from '../../../components/menu.tsx';
 import { helpText, stateText } from './grade-text.tsx';
-import { useClassResults } from './results-store.ts';
+import { setStudentExpanded, sortRoster, useClassResults } from './results-store.ts';
 import { type Column, type Row, sortedRows, sortingAfterClick } from './roster-order.ts';
 import { StudentDetails } from './student-details.tsx';
 import { type Run, runsOf, useWatchedRun, watchRun } from './watch-run.ts';
@@ -40,7 +40,7 @@ export function RosterView({ scheme, rows }: { scheme: MarkingScheme; rows: read
             >
               <button
                 type="button"
-                onClick={() => useClassResults.setState({ sorting: sortingAfterClick(sorting, column) })}
+                onClick={() => sortRoster(sortingAfterClick(sorting, column))}
                 className="flex h-[34px] w-full items-center gap-1 pl-3 font-semibold text-t2 hover:text-t1 phone:h-11 phone:pl-0"
               >
                 {headings[column]}
@@ -73,10 +73,7 @@ function StudentRow({ scheme, row }: { scheme: MarkingScheme; row: Row }): JSX.E
   const nameId = useId();
   const counts = countsOf(grade);
   const runs = runsOf(scheme, row);
-  const toggle = (): void =>
-    useClassResults.setState(({ expanded }) => ({
-      expanded: isExpanded ? expanded.filter((one) => one !== result) : [...expanded, result],
-    }));
+  const toggle = (): void => setStudentExpanded(result, !isExpanded);
   const Chevron = isExpanded ? ChevronDown : ChevronRight;
   return (
     <>

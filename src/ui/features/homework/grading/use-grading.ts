@@ -6,7 +6,7 @@ import { gradeFile } from '../../../../course/grading/roster.ts';
 import { setPlaying } from '../../../actions/time-control.ts';
 import { useCluster, wantedTime } from '../../../state/cluster-store.ts';
 import { call } from '../../../state/worker-client.ts';
-import { useClassResults } from './results-store.ts';
+import { failGrading, noteGraded, useClassResults } from './results-store.ts';
 
 export function useGrading(): void {
   useEffect(pauseCluster, []);
@@ -27,11 +27,10 @@ export function useGrading(): void {
     };
     gradeFile(scheme, next.file, next.text, replay).then(
       (outcome) => {
-        if (isWanted()) useClassResults.setState(({ graded }) => ({ graded: [...graded, outcome] }));
+        if (isWanted()) noteGraded(outcome);
       },
       (error: Error) => {
-        if (isWanted())
-          useClassResults.setState({ isStopped: true, failure: t`Grading stopped at ${next.file}: ${error.message}` });
+        if (isWanted()) failGrading(t`Grading stopped at ${next.file}: ${error.message}`);
       },
     );
     return () => cancelled.abort();

@@ -10,9 +10,9 @@ import { openSession } from '../../../actions/share-link.ts';
 import { lookAt, setPlaying } from '../../../actions/time-control.ts';
 import { onNewSession, useCluster } from '../../../state/cluster-store.ts';
 import { closeDialog, useDialog } from '../../../state/dialog.ts';
-import { useGuide } from '../../../state/guide.ts';
+import { setWatchingRun } from '../../../state/guide.ts';
 import { call } from '../../../state/worker-client.ts';
-import { useClassResults } from './results-store.ts';
+import { reportClassFailure } from './results-store.ts';
 
 /** A challenge of one student, with its outcome. */
 export interface Run {
@@ -52,7 +52,7 @@ export async function watchRun(run: Run): Promise<void> {
   try {
     await openRun(run);
   } catch (error) {
-    useClassResults.setState({ failure: (error as Error).message });
+    reportClassFailure((error as Error).message);
   } finally {
     useWatchedRun.setState({ opening: null });
   }
@@ -74,12 +74,12 @@ async function openRun(run: Run): Promise<void> {
   const { inputs } = JSON.parse(replay.session!) as { inputs: { kind: string; at: Micros }[] };
   const commands = inputs.filter((input): input is TypedCommand => input.kind === 'typed' && input.at >= replay.began);
   useWatchedRun.setState({ watched: run, commands });
-  useGuide.setState({ watchingRun: true });
+  setWatchingRun(true);
   closeDialog();
   setPlaying(true);
 }
 
 onNewSession(() => {
   useWatchedRun.setState({ watched: null });
-  useGuide.setState({ watchingRun: false });
+  setWatchingRun(false);
 });

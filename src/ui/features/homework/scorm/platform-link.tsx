@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { noticeCard } from '../../../components/notice-card.ts';
-import { beginVisit, type Obstacle, useVisit } from './platform-visit.ts';
+import { beginVisit, dismissObstacle, type Obstacle, useVisit } from './platform-visit.ts';
 
 export default function PlatformLink() {
   const { obstacle, unsaved } = useVisit();
@@ -56,7 +56,7 @@ function ObstacleDialog({ obstacle }: { obstacle: Obstacle }) {
           {'proceed' in obstacle && (
             <Button
               onClick={() => {
-                useVisit.setState({ obstacle: null });
+                dismissObstacle();
                 obstacle.proceed();
               }}
             >

@@ -33,6 +33,8 @@ const noWork: SuspendedWork = { items: {}, reached: {} };
 
 const stopAt = (obstacle: Obstacle): void => useVisit.setState({ obstacle });
 
+export const dismissObstacle = (): void => useVisit.setState({ obstacle: null });
+
 function failureText({ message: detail }: PlatformError): string {
   return t`The platform reported an error: ${detail}`;
 }

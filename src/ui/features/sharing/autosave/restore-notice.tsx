@@ -11,7 +11,13 @@ import { noticeCard } from '../../../components/notice-card.ts';
 import { timeText } from '../../../narration/time-text.ts';
 import { useActivity } from '../../../state/activity/activity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { type AutosaveNotice, useOpening } from '../../../state/opening.ts';
+import {
+  type AutosaveNotice,
+  dismissAutosaveNotice,
+  dismissClusterNotices,
+  setUnattended,
+  useOpening,
+} from '../../../state/opening.ts';
 import { useSidePanel } from '../../../state/side-panel.ts';
 import { loadScenario } from '../../../state/worker-client.ts';
 import { takeNewVersion } from '../offline/offline.ts';
@@ -22,15 +28,12 @@ import { downloadWork } from './download-work.ts';
 /** The notice of a restored cluster closes by itself after this time. */
 const SHOWN_MS = 20_000;
 
-const close = (): void => useOpening.setState({ autosaveNotice: null });
-
 export default function RestoreNotice(): JSX.Element {
   // The notices are obsolete once another cluster is loaded.
   useEffect(
     () =>
       useCluster.subscribe((state, before) => {
-        if (state.sessionNumber !== before.sessionNumber && before.sessionNumber > 0)
-          useOpening.setState({ autosaveNotice: null, replay: null, cancelled: null, wasUnattended: false });
+        if (state.sessionNumber !== before.sessionNumber && before.sessionNumber > 0) dismissClusterNotices();
       }),
     [],
   );
@@ -50,11 +53,7 @@ function UnattendedCard(): JSX.Element | null {
     <aside aria-label={t`Paused`} className={`${noticeCard} flex-wrap items-center`}>
       <p role="status">{t`Time was paused after 30 minutes without input. Nothing is lost.`}</p>
       <Button onClick={() => setPlaying(true)}>{t`Continue`}</Button>
-      <CloseButton
-        aria-label={t`Dismiss`}
-        onClick={() => useOpening.setState({ wasUnattended: false })}
-        className="ml-auto"
-      />
+      <CloseButton aria-label={t`Dismiss`} onClick={() => setUnattended(false)} className="ml-auto" />
     </aside>
   );
 }
@@ -69,9 +68,11 @@ function AutosaveCard(): JSX.Element | null {
   const coversHistory = useSidePanel(({ historyOpen }) => historyOpen);
   useEffect(() => {
     if (!isRestored || sessionNumber === 0) return;
-    const timer = setTimeout(close, SHOWN_MS);
+    const timer = setTimeout(dismissAutosaveNotice, SHOWN_MS);
     // It would cover the notice of a command that waits.
-    const stopListening = useCluster.subscribe(({ terminalWaits }) => Object.keys(terminalWaits).length > 0 && close());
+    const stopListening = useCluster.subscribe(
+      ({ terminalWaits }) => Object.keys(terminalWaits).length > 0 && dismissAutosaveNotice(),
+    );
     return () => {
       clearTimeout(timer);
       stopListening();
@@ -87,7 +88,7 @@ function AutosaveCard(): JSX.Element | null {
       </p>
       {notice.is === 'aside' && <RescuedFiles />}
       <Buttons notice={notice} />
-      <CloseButton aria-label={t`Dismiss`} onClick={close} className="ml-auto" />
+      <CloseButton aria-label={t`Dismiss`} onClick={dismissAutosaveNotice} className="ml-auto" />
     </aside>
   );
 }

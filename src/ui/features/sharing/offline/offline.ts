@@ -1,5 +1,5 @@
 /** Registers the service worker that serves the page offline, and announces a new version of the page. */
-import { useOpening } from '../../../state/opening.ts';
+import { showAutosaveNotice } from '../../../state/opening.ts';
 
 /** Call it once, after the page has loaded. */
 export async function startOffline(): Promise<void> {
@@ -7,7 +7,7 @@ export async function startOffline(): Promise<void> {
   const registration = await navigator.serviceWorker.register('./sw.js');
   const announce = (): void => {
     // The first installation is not an update. The controller cannot tell: it may be the worker of the English page, a folder above.
-    if (registration.waiting && registration.active) useOpening.setState({ autosaveNotice: { is: 'new version' } });
+    if (registration.waiting && registration.active) showAutosaveNotice({ is: 'new version' });
   };
   const followInstallation = (): void => registration.installing?.addEventListener('statechange', announce);
   announce();

@@ -6,7 +6,7 @@ import { headerOf } from '../../../../lib/header-of.ts';
 import { parseJson } from '../../../../lib/parse-json.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
-import { useAskedPage } from '../../../state/asked-page.ts';
+import { forgetAskedPage, useAskedPage } from '../../../state/asked-page.ts';
 import { type OpenRequest, openRequest } from '../../../state/client-requests.ts';
 import { onNewSession, useCluster } from '../../../state/cluster-store.ts';
 import { isFollowing } from '../../../state/followed.ts';
@@ -131,7 +131,7 @@ onNewSession(() => {
 function takeAskedPage(): void {
   const { url } = useAskedPage.getState();
   if (url === null) return;
-  useAskedPage.setState({ url: null });
+  forgetAskedPage();
   get().go(url);
 }
 

@@ -12,7 +12,7 @@ import { timeText } from '../../../narration/time-text.ts';
 import { isUncommitted } from '../../../narration/uncommitted.ts';
 import { eventsShown, isPast, subscribeToEvents, useCluster } from '../../../state/cluster-store.ts';
 import { useThrottled } from '../../../state/hooks.ts';
-import { useSidePanel } from '../../../state/side-panel.ts';
+import { showRoutineEvents, useSidePanel } from '../../../state/side-panel.ts';
 import { type EventFilter, type EventRow, filterEvents } from './filter-events.ts';
 
 const REFRESH_MS = 250;
@@ -41,7 +41,7 @@ export function EventRegion(props: { name: string; isSearch?: boolean; children:
           type="checkbox"
           checked={showsRoutine || isSearch}
           disabled={isSearch}
-          onChange={(event) => useSidePanel.setState({ showsRoutine: event.target.checked })}
+          onChange={(event) => showRoutineEvents(event.target.checked)}
           className="size-4 accent-accent"
         />
         {t`Show routine events`}

@@ -40,14 +40,14 @@ export async function exportClip(
   try {
     await write({
       async play(until, onFrame) {
-        useCluster.setState({ isStepped: true });
+        useCluster.getState().setStepped(true);
         try {
           for await (const at of stepPlayhead(until, signal)) {
             await add(1, { isPlaying: true });
             onFrame?.(at);
           }
         } finally {
-          useCluster.setState({ isStepped: false });
+          useCluster.getState().setStepped(false);
         }
       },
       async rest() {

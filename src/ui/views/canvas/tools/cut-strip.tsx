@@ -25,6 +25,8 @@ export function restoreLinks(): void {
 /** Returns true while a picture draws the walls of a partition, which then needs no strip. */
 export const useHasWalls = create<boolean>(() => false);
 
+export const noteWalls = (hasWalls: boolean): void => useHasWalls.setState(hasWalls, true);
+
 export function useHasUndrawnCuts(): boolean {
   const hasWalls = useHasWalls();
   return useCluster(({ snapshot }) => (snapshot?.links?.length ?? 0) > 0) && !hasWalls;

@@ -4,7 +4,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { Button } from '../../../components/button.tsx';
-import { type Tool, useTools } from '../../../state/tools.ts';
+import { putToolAway, type Tool } from '../../../state/tools.ts';
 import { pathOf } from '../geometry.ts';
 import type { Gesture } from './gesture.ts';
 import { NodeTags, TaggedLine } from './node-tags.tsx';
@@ -54,7 +54,7 @@ export function GestureLayer({ tool, gesture }: { tool: Tool; gesture: Gesture |
             shortcut="Escape"
             data-tool-panel=""
             className="pointer-events-auto"
-            onClick={() => useTools.setState({ tool: null })}
+            onClick={putToolAway}
           >
             {t`Cancel`}
           </Button>

@@ -16,7 +16,7 @@ import { Button, CloseButton } from '../../../components/button.tsx';
 import { Slider } from '../../../components/slider.tsx';
 import { usePanelFocus } from '../../../components/use-panel-focus.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { type LinkChoice, useTools } from '../../../state/tools.ts';
+import { chooseLink, type LinkChoice } from '../../../state/tools.ts';
 import { floatingPanel } from './panel-classes.ts';
 
 interface Scale {
@@ -45,8 +45,6 @@ const scales: readonly Scale[] = [
   },
 ];
 
-const choose = (link: LinkChoice | null): void => useTools.setState({ link });
-
 export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }): JSX.Element {
   const panel = usePanelFocus();
   const names = useCluster(({ snapshot }) => snapshot?.machines.map(({ name }) => name).join(' ') ?? '').split(' ');
@@ -59,19 +57,19 @@ export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }):
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return;
         event.stopPropagation();
-        choose(null);
+        chooseLink(null);
       }}
       className={`${floatingPanel} top-2 right-2 grid max-h-[calc(100%-16px)] w-[300px] gap-1 overflow-y-auto px-3 pt-1 pb-3`}
     >
       <div className="flex items-center justify-between gap-2">
         <h2 className="text-lens font-bold">{t`Link quality`}</h2>
-        <CloseButton aria-label={t`Close`} onClick={() => choose(null)} className="-mr-2" />
+        <CloseButton aria-label={t`Close`} onClick={() => chooseLink(null)} className="-mr-2" />
       </div>
       <div className="flex items-center gap-2">
         <select
           aria-label={t`First node`}
           value={from}
-          onChange={({ target: { value } }) => choose({ from: value, to: to === value ? null : to })}
+          onChange={({ target: { value } }) => chooseLink({ from: value, to: to === value ? null : to })}
           className={select}
         >
           {names.map((name) => (
@@ -82,7 +80,7 @@ export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }):
         <select
           aria-label={t`Second node`}
           value={to ?? ''}
-          onChange={({ target }) => choose({ from, to: target.value || null })}
+          onChange={({ target }) => chooseLink({ from, to: target.value || null })}
           className={select}
         >
           <option value="">{t`all other nodes`}</option>

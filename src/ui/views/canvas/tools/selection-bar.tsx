@@ -9,7 +9,7 @@ import { useCanFault } from '../../../actions/quick-actions.ts';
 import { Button, CloseButton } from '../../../components/button.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { refName, splitRef } from '../../../state/rows.ts';
-import { useTools } from '../../../state/tools.ts';
+import { chooseLink } from '../../../state/tools.ts';
 import { floatingBar } from './panel-classes.ts';
 import { namesText } from './partitions.ts';
 
@@ -31,7 +31,7 @@ export function SelectionBar({ picked }: { picked: readonly ObjectRef[] }): JSX.
         <Button size="small" tooltip={t`Partition from the other nodes`} onClick={partition}>{t`Partition off`}</Button>
       )}
       {hasLinks && count === 2 && from && to && (
-        <Button size="small" onClick={() => useTools.setState({ link: { from, to } })}>{t`Link quality…`}</Button>
+        <Button size="small" onClick={() => chooseLink({ from, to })}>{t`Link quality…`}</Button>
       )}
       <CloseButton
         size="small"

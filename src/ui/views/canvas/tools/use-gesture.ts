@@ -10,7 +10,7 @@ import { hasCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedPoint } from '../../../state/element-scale.ts';
 import type { Point } from '../../../state/geometry.ts';
-import { type Tool, useTools } from '../../../state/tools.ts';
+import { putToolAway, type Tool, useTools } from '../../../state/tools.ts';
 import { objectUnder } from '../objects/object-at.ts';
 import { objectBoxes } from '../objects/object-boxes.ts';
 import { finishGesture, type Gesture, gestureOf, type TaskDrag, taskDragOf } from './gesture.ts';
@@ -88,7 +88,7 @@ function listen(stage: HTMLElement, onGesture: (gesture: Gesture | TaskDrag | nu
     if (press?.pointer !== event.pointerId) return;
     if (gesture) {
       finishGesture(gesture);
-      useTools.setState({ tool: null });
+      putToolAway();
     }
     end();
   };
@@ -106,7 +106,7 @@ function listen(stage: HTMLElement, onGesture: (gesture: Gesture | TaskDrag | nu
     event.preventDefault();
     event.stopPropagation();
     end();
-    useTools.setState({ tool: null });
+    putToolAway();
   };
 
   stage.addEventListener('pointerdown', onPointerDown, options);

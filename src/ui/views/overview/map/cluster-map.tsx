@@ -21,7 +21,7 @@ import { unzoomedPoint, unzoomedSize } from '../../../state/element-scale.ts';
 import { firstPaint, useAfterFirstPaint } from '../../../state/first-paint.ts';
 import { useMedia } from '../../../state/hooks.ts';
 import { throttled } from '../../../state/throttle.ts';
-import { useTools, wholeView } from '../../../state/tools.ts';
+import { detachMap } from '../../../state/tools.ts';
 import { useMeasure } from '../../canvas/measure.ts';
 import { paintedObjects } from '../../canvas/objects/object-at.ts';
 import { measureIn } from '../../canvas/objects/object-boxes.ts';
@@ -72,7 +72,7 @@ export default function ClusterMap(): JSX.Element {
     });
     return () => {
       gone = true;
-      useTools.setState({ move: null, view: wholeView });
+      detachMap();
       unbindZoom?.();
       unregister();
       own.dispose();

@@ -3,7 +3,7 @@
 import { select } from 'd3-selection';
 import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity } from 'd3-zoom';
 import { unzoomedSize } from '../../../state/element-scale.ts';
-import { type ToolState, useTools } from '../../../state/tools.ts';
+import { attachMap, noteMapView, type ToolState } from '../../../state/tools.ts';
 import type { MapPainter } from './map-painter.ts';
 
 /** Returns a function that unbinds it. */
@@ -20,7 +20,7 @@ export function bindZoom(element: HTMLElement, painter: MapPainter): () => void 
       behavior.translateTo(host, x * scale, y * scale);
     },
   };
-  useTools.setState({ move });
+  attachMap(move);
   return () => void host.on('.zoom', null);
 }
 
@@ -49,6 +49,6 @@ function zoomOver(element: HTMLElement, painter: MapPainter): ZoomBehavior<HTMLE
     .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => {
       const view = { k: transform.k, x: transform.x / scale(), y: transform.y / scale() };
       painter.setView(view);
-      useTools.setState({ view });
+      noteMapView(view);
     });
 }

@@ -5,7 +5,7 @@ import { Button } from '../../../components/button.tsx';
 import type { Box } from '../../../state/geometry.ts';
 import { boxStyle, pathOf } from '../../canvas/geometry.ts';
 import { jagged } from '../../canvas/jagged.ts';
-import { restoreLinks, useHasWalls } from '../../canvas/tools/cut-strip.tsx';
+import { noteWalls, restoreLinks } from '../../canvas/tools/cut-strip.tsx';
 import { type Columns, shoresOf, wallsOf } from './areas.ts';
 
 interface Props {
@@ -62,8 +62,8 @@ export function Walls({ layout }: { layout: Columns }): JSX.Element {
   const walls = wallsOf(layout);
   const hasWalls = walls.length > 0;
   useLayoutEffect(() => {
-    useHasWalls.setState(hasWalls, true);
-    return () => useHasWalls.setState(false, true);
+    noteWalls(hasWalls);
+    return () => noteWalls(false);
   }, [hasWalls]);
   return (
     <path
