@@ -1,6 +1,6 @@
 /** Takes every lesson of the course in the page, pressing each control with the keyboard. */
 import { expect } from '@playwright/test';
-import { rightAnswers, type Step, solutionOf } from '../src/course/format/lesson.ts';
+import { correctAnswers, type Step, solutionOf } from '../src/course/format/lesson.ts';
 import { scoreOf } from '../src/course/grading/score.ts';
 import { paths } from '../src/course/outline.ts';
 import type { Snapshot } from '../src/protocol/snapshot.ts';
@@ -26,7 +26,7 @@ async function takeStep(swarm: SwarmPage, column: LessonColumn, step: Step, isSc
   await expect(column.step).toHaveText(step.title);
   await expect(column.step).toBeFocused();
   if (step.run) await advanceWhile('[data-busy]');
-  if (step.predict) await column.answer(rightAnswers(step.predict));
+  if (step.predict) await column.answer(correctAnswers(step.predict));
   if (!step.solution) {
     const buttons = column.region.locator('[data-move]');
     await expect(buttons).toHaveCount(solutionOf(step).length);
@@ -57,7 +57,7 @@ for (const lesson of lessons) {
     for (const step of lesson.steps)
       await test.step(step.title, () => takeStep(swarm, column, step, lesson.pass !== undefined));
     // Show me earns no points, so a test is passed only if its questions are enough.
-    const work = lesson.steps.map(({ predict }) => (predict ? { answer: rightAnswers(predict) } : {}));
+    const work = lesson.steps.map(({ predict }) => (predict ? { answer: correctAnswers(predict) } : {}));
     const { isPassed } = scoreOf(lesson, Object.fromEntries(work.entries()));
     const result = isPassed ? 'Test passed' : 'Test not passed';
     await expect(column.step).toHaveText(lesson.pass === undefined ? 'Lesson complete' : result);

@@ -1,7 +1,7 @@
 /** A scored test from its first answer to the retry and the review, and commands that fade. */
 import { expect } from '@playwright/test';
 import { buttonsOf } from '../src/course/format/lesson.ts';
-import { type CommandForm, fadedCommand, formOf, patternsIn } from '../src/course/steps/fading.ts';
+import { type CommandForm, commandFormOf, fadedCommand, patternsIn } from '../src/course/steps/fading.ts';
 import { courseFiles, courseLessons } from '../src/testing/lessons/course-files.ts';
 import { phoneSize } from './support/layout-checks.ts';
 import { LessonColumn } from './support/lesson-column.ts';
@@ -151,7 +151,7 @@ function firstStepWith(form: CommandForm) {
       if (move?.kind !== 'command' || others.length > 0 || step.predict || !step.goals) continue;
       const faded = fadedCommand(move.command);
       const progress = { done: earlier.map((lesson) => lesson.id), steps: { [id]: index }, last: id };
-      if (faded && formOf(faded, met) === form) return { progress, move, faded };
+      if (faded && commandFormOf(faded, met) === form) return { progress, move, faded };
     }
   }
   throw new Error(`No command of the course has the form ${form}.`);

@@ -1,6 +1,6 @@
 /** Zoomed laptops, frames and forced colours. */
 import { expect } from '@playwright/test';
-import { rightAnswers } from '../src/course/format/lesson.ts';
+import { correctAnswers } from '../src/course/format/lesson.ts';
 import { courseLessons } from '../src/testing/lessons/course-files.ts';
 import { LessonColumn } from './support/lesson-column.ts';
 import { test } from './support/swarm-page.ts';
@@ -29,7 +29,7 @@ for (const { id, leastText, ...size } of [
       await expect(column.step).toBeInViewport();
       await advanceWhile('[data-busy]');
       expect((await region.locator('[data-step-text]').boundingBox())!.height).toBeGreaterThanOrEqual(leastText);
-      for (const index of step.predict ? rightAnswers(step.predict) : [])
+      for (const index of step.predict ? correctAnswers(step.predict) : [])
         await region.locator(`[data-answer="${index}"]`).click();
       if (step.solution) {
         for (const _ of step.clues ?? []) await column.button('Hint').click();

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator } from '@playwright/test';
 import { plainText } from '../src/course/format/blocks.ts';
-import { rightAnswers } from '../src/course/format/lesson.ts';
+import { correctAnswers } from '../src/course/format/lesson.ts';
 import { readInline } from '../src/course/format/markdown/read-inline.ts';
 import { readTalk } from '../src/course/talks/read-talk.ts';
 import { sceneView } from '../src/course/talks/scene.ts';
@@ -38,7 +38,7 @@ async function expectReadable(
     ? [stop.kind === 'scene' ? stop.scene.steps[position.step]!.title : stop.title]
     : position.phase === 'before'
       ? [predict.question, ...predict.answers]
-      : [predict.question, ...rightAnswers(predict).map((right) => predict.answers[right]!), predict.because];
+      : [predict.question, ...correctAnswers(predict).map((right) => predict.answers[right]!), predict.because];
   for (const text of said.map((markdown) => plainText(readInline(markdown)))) {
     await expect(area.getByText(text, { exact: true })).toBeInViewport({ ratio: 0.99 });
     expect
@@ -46,7 +46,7 @@ async function expectReadable(
       .toBeGreaterThanOrEqual(LEAST_TYPE.sentence);
   }
   await expect(area.getByText('Right answer:')).toHaveCount(
-    predict && position.phase === 'after' ? rightAnswers(predict).length : 0,
+    predict && position.phase === 'after' ? correctAnswers(predict).length : 0,
   );
   expect.soft(await smallestType(area.locator('.font-mono')), where).toBeGreaterThanOrEqual(LEAST_TYPE.command);
   const hasTable = (await terminalRows.filter({ hasText: /^ID\s/ }).count()) > 0;

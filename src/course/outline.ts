@@ -143,12 +143,12 @@ export const LATER_ESSENTIALS: readonly string[] = ['rush-hour'];
 export const FIRST_ESSENTIALS: readonly string[] = ESSENTIALS.filter((id) => !LATER_ESSENTIALS.includes(id));
 
 /** A sequence of lessons with its own progress and its own end. */
-export interface Path {
+export interface LearningPath {
   title: string;
   chapters: readonly Chapter[];
 }
 
-function track(title: string, chapterIds: readonly string[]): Path {
+function track(title: string, chapterIds: readonly string[]): LearningPath {
   const chapters = outline
     .filter(({ id }) => chapterIds.includes(id))
     .map((chapter) => ({ ...chapter, lessons: chapter.lessons.filter((id) => !ESSENTIALS.includes(id)) }));
@@ -156,7 +156,7 @@ function track(title: string, chapterIds: readonly string[]): Path {
 }
 
 /** Essentials, then the optional tracks. Each lesson is on exactly one path, so its id decides what follows it. */
-export const paths: readonly Path[] = [
+export const paths: readonly LearningPath[] = [
   { title: t`Essentials`, chapters: [{ id: 'essentials', title: t`Essentials`, lessons: ESSENTIALS }] },
   track(t`Services and scheduling`, ['why', 'services', 'scheduling']),
   track(t`Managers and Raft`, ['consensus', 'raft']),

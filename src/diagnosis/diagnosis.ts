@@ -13,17 +13,17 @@ import type { EventRef } from './facts/history/event-ref.ts';
 import { History } from './facts/history/history.ts';
 import { type SwarmId, Swarms } from './facts/history/swarms.ts';
 import { withoutFormerManagers } from './facts/situation/former-managers.ts';
-import { Selections } from './facts/situation/selections.ts';
+import { FilterCaches } from './facts/situation/selections.ts';
 import { Situation } from './facts/situation/situation.ts';
 import { TaskIndex } from './facts/situation/task-index.ts';
-import { findingOf, ranked, runRules } from './find.ts';
 import { earlyCallOf } from './findings/early-calls.ts';
-import { Found } from './findings/rule.ts';
+import { FindingSet } from './findings/rule.ts';
 import { severalSwarms } from './findings/several-swarms/rule.ts';
+import { rankFindings, runRules, toFinding } from './run-rules.ts';
+import { type RequestCounter, type SelectedStory, selectStory } from './select-story.ts';
 import { surprisesOf } from './surprises/surprises.ts';
-import { type RequestCounter, type Told, tell } from './tell.ts';
 
-export interface Verdict extends Told, Pick<Snapshot, 'earlyCalls' | 'lastAction' | 'surprises'> {
+export interface DiagnosisResult extends SelectedStory, Pick<Snapshot, 'earlyCalls' | 'lastAction' | 'surprises'> {
   /** Most important first. */
   findings: readonly Finding[];
 }
@@ -41,9 +41,9 @@ export class Diagnosis {
   /** A second history with only the displayed swarm's events, used once another swarm has mixed into `history`. */
   #shownOnly: { swarm: SwarmId; history: History } | null = null;
   readonly #tasks = new TaskIndex();
-  readonly #caches = new Selections();
+  readonly #caches = new FilterCaches();
   readonly #recording: Recording | undefined;
-  #result: Verdict = { findings: [], story: null, pacing: null };
+  #result: DiagnosisResult = { findings: [], story: null, pacing: null };
   #snapshot: Snapshot | null = null;
   /** When each finding was first seen, by id. On a watched swarm, some findings have no event to date them. */
   #firstSeen = new Map<string, EventRef>();
@@ -61,26 +61,26 @@ export class Diagnosis {
   }
 
   /** Diagnoses a snapshot, which must not be older than the last event passed to `note`. */
-  of(snapshot: Snapshot): Verdict {
+  of(snapshot: Snapshot): DiagnosisResult {
     if (snapshot === this.#snapshot) return this.#result;
     const history = this.#historyFor(snapshot);
     const corrected = withoutFormerManagers(snapshot, history);
-    this.#tasks.follow(corrected.tasks);
+    this.#tasks.update(corrected.tasks);
     const situation = new Situation(corrected, history, this.#tasks, this.#caches);
-    const seen = this.#firstSeen;
+    const firstSeen = this.#firstSeen;
     const found = runRules(situation, (id) =>
-      situation.isWatched ? (seen.get(id) ?? { id: 0, at: snapshot.now }) : { id: 0, at: history.first.at },
+      situation.isWatched ? (firstSeen.get(id) ?? { id: 0, at: snapshot.now }) : { id: 0, at: history.first.at },
     );
     this.#firstSeen = new Map(found.all.map(({ id, since }) => [id, since]));
-    const findings = ranked(found, snapshot.now).map((entry) => findingOf(entry, situation));
-    const { story, pacing } = tell(situation, found, this.#recording?.countRequests);
+    const findings = rankFindings(found, snapshot.now).map((entry) => toFinding(entry, situation));
+    const { story, pacing } = selectStory(situation, found, this.#recording?.countRequests);
     const earlyCalls = (snapshot.network?.connections ?? []).flatMap((one) => earlyCallOf(one, situation) ?? []);
-    const known = this.#result;
+    const previous = this.#result;
     this.#result = {
-      findings: keepRows(known.findings, findings, ({ id }) => id),
-      earlyCalls: keepRows(known.earlyCalls ?? [], earlyCalls, ({ connection }) => connection),
-      surprises: keepRows(known.surprises ?? [], surprisesOf(situation, found), ({ id }) => id),
-      story: keep(known.story, story),
+      findings: keepRows(previous.findings, findings, ({ id }) => id),
+      earlyCalls: keepRows(previous.earlyCalls ?? [], earlyCalls, ({ connection }) => connection),
+      surprises: keepRows(previous.surprises ?? [], surprisesOf(situation, found), ({ id }) => id),
+      story: keep(previous.story, story),
       pacing,
       lastAction: history.actions.after(history.quietUpTo),
     };
@@ -91,8 +91,10 @@ export class Diagnosis {
   /** Picks the history to diagnose with. While several swarms run, the `several-swarms` rule needs all events. */
   #historyFor(snapshot: Snapshot): History {
     const swarm = this.#shownSwarm(snapshot);
-    if (!this.#recording || swarm === undefined || !this.#swarms.hadRival(swarm)) return this.history;
-    if (severalSwarms.find(new Situation(snapshot, this.history, this.#tasks, this.#caches), new Found()).length > 0)
+    if (!this.#recording || swarm === undefined || !this.#swarms.hadOtherSwarm(swarm)) return this.history;
+    if (
+      severalSwarms.find(new Situation(snapshot, this.history, this.#tasks, this.#caches), new FindingSet()).length > 0
+    )
       return this.history;
     if (this.#shownOnly?.swarm === swarm) return this.#shownOnly.history;
     const history = new History();
@@ -119,7 +121,7 @@ export class Diagnosis {
   #noteForShown(event: TraceEvent): void {
     if (!this.#shownOnly) return;
     const { swarm, history } = this.#shownOnly;
-    if (this.#swarms.isOfRival(event, swarm)) history.noteOfRival(event);
+    if (this.#swarms.isFromOtherSwarm(event, swarm)) history.noteOtherSwarm(event);
     else history.note(event);
   }
 }

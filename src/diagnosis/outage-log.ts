@@ -4,8 +4,8 @@ import type { Finding } from '../protocol/finding.ts';
 import { NO_OUTAGES, type OutageKind, type OutageSpan } from '../protocol/outage-span.ts';
 import { TRAITS } from './findings/finding-traits.ts';
 
-const MOST_SPANS = 120;
-const MOST_NAMES = 3;
+const MAX_SPANS = 120;
+const MAX_NAMES = 3;
 /** The first manager of a new swarm elects itself well within this time. */
 const SELF_ELECTION: Micros = 1_000_000;
 
@@ -36,18 +36,19 @@ export class OutageLog {
   get spans(): readonly OutageSpan[] {
     return (this.#view ??= this.#spans.map(({ names, ...span }) => ({
       ...span,
-      names: [...names.keys()].slice(0, MOST_NAMES),
-      more: Math.max(0, names.size - MOST_NAMES),
+      names: [...names.keys()].slice(0, MAX_NAMES),
+      more: Math.max(0, names.size - MAX_NAMES),
     })));
   }
 
   /** Records the findings at `now`. Pass `unobservedSince` if outages may have gone unseen since that time. */
-  note(now: Micros, findings: readonly Finding[], blindFrom?: Micros): void {
-    if (blindFrom !== undefined) this.#add('unknown', blindFrom, blindFrom).to = now;
-    if (findings !== this.#findings || this.#electingSince !== null) this.#follow(now, findings, blindFrom ?? now);
+  note(now: Micros, findings: readonly Finding[], unobservedSince?: Micros): void {
+    if (unobservedSince !== undefined) this.#add('unknown', unobservedSince, unobservedSince).to = now;
+    if (findings !== this.#findings || this.#electingSince !== null)
+      this.#follow(now, findings, unobservedSince ?? now);
     this.#notedAt = now;
     this.#findings = findings;
-    if (this.#spans.length > MOST_SPANS) this.#forgetOldest();
+    if (this.#spans.length > MAX_SPANS) this.#forgetOldest();
   }
 
   /** Returns the log for a branch that forks at `at`. Anything that began at exactly that time is left out. */
@@ -72,7 +73,7 @@ export class OutageLog {
     const outages = findings.filter((finding) => this.#isOutage(finding) && !(isFounding && isSelfElection(finding)));
     this.#ids = new Set(outages.map(({ id }) => id));
     const open = new Map(this.#spans.filter(({ to }) => to === null).map((span) => [span.kind, span]));
-    const lasting = new Set<OutageKind>();
+    const ongoing = new Set<OutageKind>();
     for (const finding of outages.toSorted((a, b) => a.since - b.since)) {
       const kind = kindOf(finding);
       const { subject } = finding;
@@ -80,13 +81,13 @@ export class OutageLog {
       const since = Math.min(now, Math.max(finding.since, this.#notedAt));
       const span = open.get(kind) ?? this.#add(kind, since, now);
       open.set(kind, span);
-      lasting.add(kind);
+      ongoing.add(kind);
       if (subject.kind === 'cluster' || span.names.has(subject.name)) continue;
       span.names.set(subject.name, since);
       this.#view = null;
     }
     for (const [kind, span] of open) {
-      if (lasting.has(kind) || (OF_SERVICES.includes(kind) && findings.some(hidesServices))) continue;
+      if (ongoing.has(kind) || (SERVICE_OUTAGES.includes(kind) && findings.some(hidesServices))) continue;
       span.to = endedAt;
       this.#view = null;
     }
@@ -109,7 +110,7 @@ export class OutageLog {
 
   /** Merges the oldest spans into one of kind `unknown`, so that their time does not look healthy. */
   #forgetOldest(): void {
-    const gone = this.#spans.filter(({ to }) => to !== null).slice(0, this.#spans.length - (MOST_SPANS * 3) / 4);
+    const gone = this.#spans.filter(({ to }) => to !== null).slice(0, this.#spans.length - (MAX_SPANS * 3) / 4);
     const from = Math.min(...gone.map((span) => span.from));
     const to = Math.max(...gone.map((span) => span.to ?? from));
     const kept = this.#spans.filter((span) => !gone.includes(span));
@@ -118,7 +119,7 @@ export class OutageLog {
   }
 }
 
-const OF_SERVICES: readonly OutageKind[] = ['tasks', 'requests'];
+const SERVICE_OUTAGES: readonly OutageKind[] = ['tasks', 'requests'];
 
 /** While no manager runs, no service is known, so nothing shows that its outage has ended. */
 const hidesServices = ({ code, figures }: Finding): boolean =>

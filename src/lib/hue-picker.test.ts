@@ -26,7 +26,7 @@ test('blue and green get a blue and a green, even after another service has take
 test('a service keeps its second choice, and a removed one frees its hue', () => {
   const picker = new HuePicker();
   const [first, second] = [picker.hueOf('a', 'web'), picker.hueOf('b', 'shop_web', 'shop')];
-  picker.keep((id) => id === 'b');
+  picker.retainOnly((id) => id === 'b');
   expect([picker.hueOf('b', 'shop_web', 'shop'), picker.hueOf('c', 'web')]).toEqual([second, first]);
   expect(second).not.toBe(first);
 });

@@ -18,20 +18,20 @@ export class HuePicker {
     let hue = this.#hues.get(id);
     if (hue !== undefined) return hue;
     const taken = new Set(this.#hues.values());
-    const own = stack && name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
-    hue = wishesOf(own).find((one) => !taken.has(one)) ?? BRIGHT_HUES;
+    const shortName = stack && name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
+    hue = preferredHues(shortName).find((one) => !taken.has(one)) ?? BRIGHT_HUES;
     while (taken.has(hue)) hue++;
     this.#hues.set(id, hue);
     return hue;
   }
 
   /** Frees the hues of the services that are gone. */
-  keep(exists: (id: string) => boolean): void {
+  retainOnly(exists: (id: string) => boolean): void {
     for (const id of this.#hues.keys()) if (!exists(id)) this.#hues.delete(id);
   }
 }
 
-function wishesOf(name: string): number[] {
+function preferredHues(name: string): number[] {
   const colour = COLOUR_IN_NAME.exec(name)?.[1] as keyof typeof NAMED_HUES | undefined;
   const first = (fnv(`${SALT} ${name}`) >>> 8) % BRIGHT_HUES;
   const bright = Array.from({ length: BRIGHT_HUES }, (_, step) => (first + step) % BRIGHT_HUES);

@@ -12,20 +12,23 @@ import { isTexts } from './options.ts';
 export const text = v.string();
 export const flag = v.boolean();
 export const finite = v.pipe(v.number(), v.finite());
-export const whole = (least = 0, most = Number.MAX_SAFE_INTEGER) =>
+export const integer = (least = 0, most = Number.MAX_SAFE_INTEGER) =>
   v.pipe(v.number(), v.safeInteger(), v.minValue(least), v.maxValue(most));
 /** Columns or rows. A terminal's size is 16 bits wide. */
-export const terminalSize = whole(1, 65_535);
+export const terminalSize = integer(1, 65_535);
 
-const port = whole(0, 65_535);
+const port = integer(0, 65_535);
 /** `v.record` drops the keys `__proto__` and `constructor`, which are valid names of files. */
-const texts = v.custom<Record<string, string>>(isTexts, 'Invalid type: Expected an object whose values are strings');
-const moment = v.pipe(finite, v.minValue(0));
-const marks = v.array(v.looseObject({ at: moment, name: text }));
+const stringRecord = v.custom<Record<string, string>>(
+  isTexts,
+  'Invalid type: Expected an object whose values are strings',
+);
+const nonNegative = v.pipe(finite, v.minValue(0));
+const marks = v.array(v.looseObject({ at: nonNegative, name: text }));
 export const view = v.looseObject({ lens: v.optional(text), marks: v.optional(marks) });
 
 /** One schema for a union whose members are told apart by the field `tag`. */
-export function tagged(tag: string, members: Readonly<Record<string, v.ObjectEntries>>): v.GenericSchema {
+export function taggedUnion(tag: string, members: Readonly<Record<string, v.ObjectEntries>>): v.GenericSchema {
   const options = Object.entries(members).map(([name, fields]) => v.looseObject({ ...fields, [tag]: v.literal(name) }));
   return v.variant(tag, options);
 }
@@ -46,12 +49,12 @@ const host = v.looseObject({
   name: v.pipe(text, v.nonEmpty()),
   address: v.pipe(text, v.regex(/^\d+(\.\d+){3}$/)),
   cpus: v.optional(v.pipe(finite, v.gtValue(0))),
-  memoryBytes: v.optional(whole(1)),
+  memoryBytes: v.optional(integer(1)),
   availability: v.optional(v.picklist(['active', 'pause', 'drain'])),
-  labels: v.optional(texts),
+  labels: v.optional(stringRecord),
   architecture: v.optional(text),
-  engineLabels: v.optional(texts),
-  resources: v.optional(v.array(v.looseObject({ kind: text, value: v.union([whole(), text]) }))),
+  engineLabels: v.optional(stringRecord),
+  resources: v.optional(v.array(v.looseObject({ kind: text, value: v.union([integer(), text]) }))),
   nodeId: v.optional(text),
   exports: v.optional(v.array(absolutePath)),
   poweredOff: v.optional(flag),
@@ -70,7 +73,7 @@ const provisions = v.looseObject({
 const service = v.looseObject({
   name: text,
   image: text,
-  replicas: v.optional(whole(0, 50_000)),
+  replicas: v.optional(integer(0, 50_000)),
   mode: v.optional(v.picklist(['replicated', 'global'])),
   publish: v.optional(v.array(v.looseObject({ published: port, target: port }))),
 });
@@ -79,18 +82,18 @@ const start: v.GenericSchema<unknown, Start> = v.pipe(
   v.looseObject({
     name: text,
     title: text,
-    seed: whole(Number.MIN_SAFE_INTEGER),
+    seed: integer(Number.MIN_SAFE_INTEGER),
     profile: v.picklist(['docker', 'paper']),
     hosts: v.pipe(v.array(host), v.nonEmpty()),
-    managers: whole(),
-    workers: whole(),
+    managers: integer(),
+    workers: integer(),
     services: v.array(service),
     requests: v.optional(v.array(v.looseObject({ method: v.literal('POST'), path: text, body: v.unknown() }))),
     preVote: v.optional(flag),
     prebuilt: v.optional(flag),
-    subnetSize: v.optional(whole(8)),
+    subnetSize: v.optional(integer(8)),
     watched: v.optional(v.never()),
-    files: v.optional(texts),
+    files: v.optional(stringRecord),
     provisions: v.optional(provisions),
   }),
   v.check(({ hosts, managers, workers }) => managers + workers <= hosts.length, 'There are more nodes than hosts'),
@@ -121,7 +124,7 @@ const only = (fields: v.ObjectEntries) => v.strictObject(fields);
 const timeout = v.pipe(finite, v.minValue(0), v.maxValue(86_400_000));
 
 const variables = v.pipe(
-  texts,
+  stringRecord,
   v.check(
     (all) => Object.keys(all).every((name) => /^[a-z_]\w*$/i.test(name)),
     'A variable is named with letters, digits and _',
@@ -132,18 +135,18 @@ const webRoute = v.object({ port, host: text, path: text, tls: flag });
 
 const importRequest = {
   text: v.optional(text),
-  files: v.optional(texts),
+  files: v.optional(stringRecord),
   stackFiles: v.optional(v.array(text)),
   name: v.optional(text),
   stackName: v.optional(text),
   skipsOverride: v.optional(flag),
   plansClients: v.optional(flag),
-  nodes: v.optional(only({ managers: whole(), workers: whole() })),
-  seed: v.optional(whole(Number.MIN_SAFE_INTEGER)),
-  choices: v.optional(texts),
+  nodes: v.optional(only({ managers: integer(), workers: integer() })),
+  seed: v.optional(integer(Number.MIN_SAFE_INTEGER)),
+  choices: v.optional(stringRecord),
   asWritten: v.optional(flag),
   onlyUsed: v.optional(flag),
-  spareFiles: v.optional(texts),
+  spareFiles: v.optional(stringRecord),
 };
 
 const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
@@ -153,7 +156,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     clients: v.optional(v.union([flag, v.literal('visitors'), only({ web: v.array(webRoute) })])),
   },
   button: {
-    request: tagged('kind', {
+    request: taggedUnion('kind', {
       command: {
         terminal: text,
         host: text,
@@ -164,19 +167,19 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
       'add-node': { terminal: text, role: v.picklist(['manager', 'worker']), machine: v.optional(text) },
     }),
   },
-  run: { host: text, command: text, columns: v.optional(terminalSize), timeout: v.optional(moment) },
+  run: { host: text, command: text, columns: v.optional(terminalSize), timeout: v.optional(nonNegative) },
   request: {
     host: text,
     request: v.looseObject({
       method: v.picklist(['GET', 'HEAD', 'POST', 'PUT', 'DELETE']),
       path: text,
-      query: v.optional(texts),
-      headers: v.optional(texts),
+      query: v.optional(stringRecord),
+      headers: v.optional(stringRecord),
     }),
   },
   fault: { fault },
   browse: {
-    channel: whole(),
+    channel: integer(),
     connect: v.looseObject({
       kind: v.literal('connect'),
       target: v.looseObject({ host: text, port, protocol: v.picklist(['tcp', 'udp', 'icmp']) }),
@@ -185,7 +188,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
         method: text,
         path: text,
         host: text,
-        headers: texts,
+        headers: stringRecord,
         body: text,
         tls: v.optional(v.looseObject({ serverName: text, trusted: v.nullable(text), nowMs: finite })),
       }),
@@ -213,42 +216,42 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
       visitors: v.optional(flag),
     }),
   },
-  'load-stop': { id: whole() },
+  'load-stop': { id: integer() },
   editor: {
-    editor: whole(),
-    question: tagged('ask', {
+    editor: integer(),
+    question: taggedUnion('ask', {
       save: { text, name: v.optional(text) },
       check: { text, name: text },
-      complete: { text, name: text, at: whole() },
+      complete: { text, name: text, at: integer() },
     }),
   },
-  snapshot: { of: v.optional(only({ now: finite, eventCount: whole(), branch: v.optional(whole()) })) },
+  snapshot: { of: v.optional(only({ now: finite, eventCount: integer(), branch: v.optional(integer()) })) },
   moment: {},
   advance: { seconds: v.pipe(v.number(), v.minValue(0)) },
-  'wait-for': { condition: text, seconds: moment },
+  'wait-for': { condition: text, seconds: nonNegative },
   step: {},
   follow: {
-    request: v.object({ flow: moment, sentAt: moment, copyOf: v.optional(v.string()) }),
-    ms: v.optional(moment),
+    request: v.object({ flow: nonNegative, sentAt: nonNegative, copyOf: v.optional(v.string()) }),
+    ms: v.optional(nonNegative),
   },
-  'seek-story': { ms: v.nullable(moment) },
+  'seek-story': { ms: v.nullable(nonNegative) },
   'typed-request': {},
-  'step-beat': { direction: v.picklist(['previous', 'next']), bound: v.optional(moment) },
-  'play-frame': { ms: v.pipe(finite, v.minValue(0), v.maxValue(1000)), until: v.optional(moment) },
+  'step-beat': { direction: v.picklist(['previous', 'next']), bound: v.optional(nonNegative) },
+  'play-frame': { ms: v.pipe(finite, v.minValue(0), v.maxValue(1000)), until: v.optional(nonNegative) },
   look: {
     target: v.union([
       v.picklist(['back', 'command', 'now']),
-      only({ at: finite, upTo: v.optional(whole()) }),
-      only({ event: whole() }),
-      only({ before: whole() }),
+      only({ at: finite, upTo: v.optional(integer()) }),
+      only({ event: integer() }),
+      only({ before: integer() }),
     ]),
   },
-  branch: { id: whole() },
+  branch: { id: integer() },
   compare: {
     with: either(
       (value) => v.is(v.object({ branch: v.unknown() }), value),
-      only({ branch: whole() }),
-      only({ left: comparedStart, right: comparedStart, settleSeconds: v.pipe(moment, v.maxValue(3600)) }),
+      only({ branch: integer() }),
+      only({ left: comparedStart, right: comparedStart, settleSeconds: v.pipe(nonNegative, v.maxValue(3600)) }),
     ),
   },
   'compare-end': {},
@@ -289,7 +292,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     local: v.optional(only(importRequest)),
     name: v.optional(text),
     env: v.optional(variables),
-    choices: v.optional(texts),
+    choices: v.optional(stringRecord),
   },
   share: { lens: text, marks: v.optional(marks), privateValues: v.optional(flag) },
   mask: { value: v.nonOptional(v.unknown()), as: v.picklist(['report', 'export', 'terminal', 'recording']) },
@@ -305,13 +308,13 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   'is-unused': { moment: v.union([only({ link: text }), only({ file: text })]) },
   keep: {},
   'keep-copy': {},
-  undo: { floor: v.optional(whole()) },
+  undo: { floor: v.optional(integer()) },
   redo: {},
   'running-command': { host: text },
   kept: { ask: v.union([text, v.record(text, text)]) },
 };
 
-const anyCall = tagged('call', CALLS);
+const anyCall = taggedUnion('call', CALLS);
 
 export type CheckedCall = { ok: true; call: PageCall } | { ok: false; message: string };
 

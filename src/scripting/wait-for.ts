@@ -1,6 +1,6 @@
 /** A script's `waitFor(...)`: advances virtual time until a condition holds, or says what is wrong. */
 
-import { wordsOf } from '../diagnosis/findings/finding-words.ts';
+import { findingTextOf } from '../diagnosis/findings/finding-words.ts';
 import { quoted } from '../protocol/fault-checks.ts';
 import { confirmedCounts } from '../protocol/really-running.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
@@ -57,7 +57,7 @@ function timeoutText(condition: Condition, within: number, snapshot: Snapshot): 
   const troubles = findings
     .filter(({ severity, code }) => severity !== 'note' || code === 'scaled-to-zero')
     .map((finding) => {
-      const { symptom, cause, details, remedy } = wordsOf(finding, findings);
+      const { symptom, cause, details, remedy } = findingTextOf(finding, findings);
       return `- ${[symptom, cause, details, remedy].filter(Boolean).join(' ')}`;
     });
   return [

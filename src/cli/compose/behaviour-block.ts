@@ -13,7 +13,7 @@ import { SourcePositions } from './source-positions.ts';
 import type { Rule } from './validate.ts';
 import { goText, isMapping, isNonStringKeyMapping, type Mapping, type Value } from './value.ts';
 
-export const BLOCK = 'x-swarmscope';
+export const BEHAVIOUR_KEY = 'x-swarmscope';
 
 const RULES: Readonly<Record<Setting['kind'], Rule>> = {
   list: listOf(type('string', 'integer')),
@@ -34,14 +34,14 @@ export const blockRule: Rule = closed(
 
 /** Returns the container labels for the validated block among a service's `x-` fields. */
 export function blockLabels(extras: Mapping): Record<string, string> {
-  const block = extras.get(BLOCK);
+  const block = extras.get(BEHAVIOUR_KEY);
   const settings = [...(isMapping(block) ? block : [])].filter(([key]) => key !== 'visits');
   return Object.fromEntries(settings.map(([key, value]) => [LABEL_PREFIX + key, textOf(value)]));
 }
 
 /** Returns the block's visits as a label of the service, so that changing them restarts no task. */
 export function visitLabels(extras: Mapping): Record<string, string> {
-  const visits = visitsIn(extras.get(BLOCK));
+  const visits = visitsIn(extras.get(BEHAVIOUR_KEY));
   return visits ? { [`${LABEL_PREFIX}visits`]: JSON.stringify(visits) } : {};
 }
 
@@ -57,23 +57,25 @@ function visitsIn(block: Value | undefined): Visit[] | null {
 export function validateBlocks(file: Mapping, warn: (message: string) => void, text?: string): string | null {
   const section = file.get('services');
   const services = [...(isMapping(section) ? section : [])].flatMap(([name, service]) =>
-    isMapping(service) && service.has(BLOCK) ? [{ name, block: service.get(BLOCK)! }] : [],
+    isMapping(service) && service.has(BEHAVIOUR_KEY) ? [{ name, block: service.get(BEHAVIOUR_KEY)! }] : [],
   );
   warnOfNearMisses(file, services.length > 0, warn);
-  if (file.has(BLOCK) && services.length === 0)
-    warn(`"${BLOCK}" has no effect at the top level: put it inside a service, next to its image`);
-  else if (acceptedIn(file.get(BLOCK)).some((one) => !services.some(({ block }) => acceptedIn(block).includes(one))))
-    warn(`"${BLOCK}.accept" has no effect at the top level: put it inside the service that has the problem`);
+  if (file.has(BEHAVIOUR_KEY) && services.length === 0)
+    warn(`"${BEHAVIOUR_KEY}" has no effect at the top level: put it inside a service, next to its image`);
+  else if (
+    acceptedIn(file.get(BEHAVIOUR_KEY)).some((one) => !services.some(({ block }) => acceptedIn(block).includes(one)))
+  )
+    warn(`"${BEHAVIOUR_KEY}.accept" has no effect at the top level: put it inside the service that has the problem`);
   for (const { name, block } of services) {
-    const path = `services.${name}.${BLOCK}`;
+    const path = `services.${name}.${BEHAVIOUR_KEY}`;
     if (!isMapping(block)) return `${path} must be a mapping, such as "ports: [8080]"`;
     for (const [key, value] of block) {
       if (key === 'visits') {
         const mistake = mistakeIn(jsonOf(value));
         if (!mistake) continue;
-        const place = ['services', name, BLOCK, key, ...mistake.path.map(String)];
-        const line = text === undefined ? '' : ` (line ${new SourcePositions(text).ofPath(place)})`;
-        return `${place.join('.')}${line} ${mistake.problem}`;
+        const keyPath = ['services', name, BEHAVIOUR_KEY, key, ...mistake.path.map(String)];
+        const line = text === undefined ? '' : ` (line ${new SourcePositions(text).ofPath(keyPath)})`;
+        return `${keyPath.join('.')}${line} ${mistake.problem}`;
       }
       const problem = validateShape(key, value) ?? validateSetting(key, textOf(value));
       if (problem !== null) return `${path}.${key} ${problem}`;
@@ -83,7 +85,9 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void, t
   for (const { name, block } of counted.length > 0 ? services : [])
     for (const [index, { adds }] of (visitsIn(block) ?? []).entries())
       if (adds && !counted.includes(adds))
-        warn(`services.${name}.${BLOCK}.visits.${index} adds ${adds}, but the visits count only ${counted.join(', ')}`);
+        warn(
+          `services.${name}.${BEHAVIOUR_KEY}.visits.${index} adds ${adds}, but the visits count only ${counted.join(', ')}`,
+        );
   return null;
 }
 
@@ -100,8 +104,8 @@ function warnOfNearMisses(file: Mapping, hasBlocks: boolean, warn: (message: str
     for (const [key, value] of mapping) {
       if (!resemblesBlock(key)) {
         if (isMapping(value) && !USER_KEYS.test(key)) visit(value, `${path}.${key}`, false);
-      } else if (!isService) warn(`${path}.${key} is ignored: put "${BLOCK}" next to the service's image`);
-      else if (key !== BLOCK) warn(`${path}.${key} is ignored: did you mean "${BLOCK}"?`);
+      } else if (!isService) warn(`${path}.${key} is ignored: put "${BEHAVIOUR_KEY}" next to the service's image`);
+      else if (key !== BEHAVIOUR_KEY) warn(`${path}.${key} is ignored: did you mean "${BEHAVIOUR_KEY}"?`);
     }
   };
   const section = file.get('services');
@@ -109,8 +113,8 @@ function warnOfNearMisses(file: Mapping, hasBlocks: boolean, warn: (message: str
     if (isMapping(service)) visit(service, `services.${name}`, true);
   // In a file that has blocks, a similar field at the top level is probably their anchor.
   for (const key of hasBlocks ? [] : file.keys())
-    if (key !== BLOCK && resemblesBlock(key))
-      warn(`"${key}" is ignored: did you mean "${BLOCK}" inside a service, next to its image?`);
+    if (key !== BEHAVIOUR_KEY && resemblesBlock(key))
+      warn(`"${key}" is ignored: did you mean "${BEHAVIOUR_KEY}" inside a service, next to its image?`);
 }
 
 /** Returns the entries of `accept` as texts to compare, because a block that is used through an anchor is a copy. */

@@ -3,7 +3,7 @@
  * Source: the rules of `cli: cli/compose/schema/data/config_schema_v3.*.json`; each version only adds to the one
  * before.
  */
-import { BLOCK, blockRule } from './behaviour-block.ts';
+import { BEHAVIOUR_KEY, blockRule } from './behaviour-block.ts';
 import { anything, closed, keyed, listOf, open, type Properties, type } from './schema-builders.ts';
 import type { Rule } from './validate.ts';
 
@@ -113,7 +113,7 @@ function service(minor: number): Rule {
       userns_mode: text,
       volumes: mounts(minor),
       working_dir: text,
-      ...since(minor, 7, { [BLOCK]: block }),
+      ...since(minor, 7, { [BEHAVIOUR_KEY]: block }),
     },
     extensions(minor, 7),
   );

@@ -13,10 +13,10 @@ import type {
 } from '../../protocol/command-report.ts';
 
 /** The requests that a manager passes on to the leader. */
-const FOR_LEADER = /^\/(services|nodes|tasks|secrets|configs)\b|^\/swarm(\/update|\/unlockkey)?$/;
+const FORWARDED_TO_LEADER = /^\/(services|nodes|tasks|secrets|configs)\b|^\/swarm(\/update|\/unlockkey)?$/;
 const SERVICE_LOGS = /^\/services\/([^/]+)\/logs$/;
 /** These commands work through several objects. */
-const OF_SEVERAL = / (rm|scale|promote|demote|deploy|start|stop|restart|kill)$/;
+const MULTI_OBJECT_COMMAND = / (rm|scale|promote|demote|deploy|start|stop|restart|kill)$/;
 /** The status for a container that is already started or stopped. Other commands may well expect it. */
 const NOT_MODIFIED = 304;
 const STARTS_OR_STOPS = /^docker (container )?(start|stop)$/;
@@ -51,7 +51,11 @@ export class CommandReports {
     return {
       request: (request) => {
         const answer = this.#api.request(request);
-        this.#observe(request, answer, FOR_LEADER.test(request.path) ? this.waitFor({ for: 'answer' }) : undefined);
+        this.#observe(
+          request,
+          answer,
+          FORWARDED_TO_LEADER.test(request.path) ? this.waitFor({ for: 'answer' }) : undefined,
+        );
         return answer;
       },
       stream: (request, onChunk) => {
@@ -73,33 +77,33 @@ export class CommandReports {
   }
 
   /** Records what the command itself writes to standard error. */
-  wrote(text: string): void {
+  recordStderr(text: string): void {
     this.#written = (this.#written + text).slice(-KEPT_OUTPUT);
   }
 
   /** Records the error that the command ends with. */
-  failed(line: string): void {
+  recordFailure(line: string): void {
     this.#failure = line;
-    this.wrote(line);
+    this.recordStderr(line);
   }
 
   /** Records that the command has printed an error that does not change its exit status. */
-  forgave(): void {
+  recordNonFatalError(): void {
     this.#hasForgiven = true;
   }
 
   /** Records the line to report if the command ends without having changed anything. */
-  ifUnchanged(line: string): void {
+  reportIfUnchanged(line: string): void {
     this.#ifUnchanged ??= line;
   }
 
   /** Records that the coming failure is due to these variables, which only `.env` sets. */
-  lacks(variables: readonly string[]): void {
+  recordMissingVariables(variables: readonly string[]): void {
     this.#variables = variables;
   }
 
   /** Records the invalid word of a file that causes the coming failure. */
-  blame(misfit: Misfit | null): void {
+  recordUsageError(misfit: Misfit | null): void {
     this.#misfit = misfit;
   }
 
@@ -130,7 +134,7 @@ export class CommandReports {
       message: message.slice(0, MESSAGE_LENGTH),
       ...(misfit && { misfit }),
       ...(this.#variables.length > 0 && { variables: this.#variables }),
-      ...(this.#hasChanged && OF_SEVERAL.test(this.#command) && { isPartial: true }),
+      ...(this.#hasChanged && MULTI_OBJECT_COMMAND.test(this.#command) && { isPartial: true }),
     };
   }
 
@@ -140,7 +144,7 @@ export class CommandReports {
       endWait();
       const isWrite = status < 300 && (method === 'POST' || method === 'DELETE');
       this.#hasChanged ||= isWrite && (!path.endsWith('/prune') || hasPruned(body));
-      if (status === NOT_MODIFIED && STARTS_OR_STOPS.test(this.#command)) this.ifUnchanged('');
+      if (status === NOT_MODIFIED && STARTS_OR_STOPS.test(this.#command)) this.reportIfUnchanged('');
       const message = status >= 400 && (body as { message?: string } | null)?.message;
       if (message) this.#daemonErrors = [...this.#daemonErrors, message].slice(-KEPT_ERRORS);
     }, endWait);

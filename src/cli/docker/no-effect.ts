@@ -5,11 +5,11 @@ import type { CommandContext } from './command.ts';
 export function printReclaimed({ out, reports }: CommandContext, bytes: number): void {
   const line = `Total reclaimed space: ${formatDecimalSize(bytes)}`;
   out(`${line}\n`);
-  reports.ifUnchanged(line);
+  reports.reportIfUnchanged(line);
 }
 
 export function printEmptyStack({ err, reports }: CommandContext, stack: string): void {
   const line = `Nothing found in stack: ${stack}`;
   err(`${line}\n`);
-  reports.ifUnchanged(line);
+  reports.reportIfUnchanged(line);
 }

@@ -124,13 +124,13 @@ async function runCommand(
   const line = parseCommandLine(command.flags, read, { interspersed: command.interspersed });
   if (command.notice !== undefined && !(line.ok && line.help)) process.stderr.write(command.notice);
   if (!line.ok) {
-    reports.failed(line.message);
+    reports.recordFailure(line.message);
     return reportFlagError(process, reached, line.message, reached.isPlugin);
   }
   if (line.help) return print(process, notice(line.notice) + (await helpPage(process, reached)));
   const wrong = command.args(line.args);
   if (wrong) {
-    reports.failed(wrong.diagnostic);
+    reports.recordFailure(wrong.diagnostic);
     return reportError(process, argsErrorText(reached, wrong.diagnostic, wrong.hint), 1);
   }
   const starting = process.host.startClient?.(reached.path, process.signal);
@@ -184,11 +184,11 @@ function createContext(
     commandPath: reached.path,
     out: (text) => process.stdout.write(text),
     err: (text) => {
-      reports.wrote(text);
+      reports.recordStderr(text);
       process.stderr.write(text);
     },
     fail: (text, exit = 1) => {
-      reports.failed(text);
+      reports.recordFailure(text);
       return reportError(process, `${text}\n`, exit);
     },
     help: () => print(process, commandHelp(reached, columnsOf(process))),

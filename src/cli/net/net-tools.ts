@@ -6,12 +6,12 @@ import { brctl } from './brctl.ts';
 import { ifconfig } from './ifconfig.ts';
 import { ip } from './ip.ts';
 import { ipvsadm, nsenter } from './namespaces.ts';
-import { programOf } from './run-client.ts';
+import { clientAsProgram } from './run-client.ts';
 import { withUnixSocket } from './unix-socket.ts';
 
 export const netTools: readonly (readonly [string, Program])[] = [
   ...clientNames.map((name) => {
-    const program = programOf(clientNamed(name)!);
+    const program = clientAsProgram(clientNamed(name)!);
     return [name, name === 'curl' ? withUnixSocket(program) : program] as const;
   }),
   ['brctl', brctl],

@@ -12,12 +12,12 @@ import type { Process, Program } from '../../shell/process.ts';
 /** Exit status after Ctrl-C. */
 const INTERRUPTED = 130;
 
-export function programOf(client: Client): Program {
-  return async (process) => new ClientRun(client, process, await inputFor(client, process)).ended;
+export function clientAsProgram(client: Client): Program {
+  return async (process) => new ClientRun(client, process, await readStdinFor(client, process)).ended;
 }
 
 /** Reads stdin only if the client uses it, so that `curl` in a `while read` loop does not consume the lines. */
-async function inputFor({ name }: Client, { args, stdin }: Process): Promise<string> {
+async function readStdinFor({ name }: Client, { args, stdin }: Process): Promise<string> {
   const reads = name === 'curl' ? args.some((word) => word.endsWith('@-')) : ['nc', 'psql', 'redis-cli'].includes(name);
   if (!reads || stdin.isTerminal) return '';
   let text = '';

@@ -9,9 +9,9 @@ import { usesAny } from '../format/check.ts';
 import type { Step } from '../format/lesson.ts';
 import { type StepState, StepWatch } from '../goals/step-watch.ts';
 import { runTrial } from '../trials/trials.ts';
-import { asRecordedBy } from './as-recorded.ts';
+import { adapterForEngine } from './release-adapter.ts';
 
-type Typed = Extract<RecordedInput, { kind: 'typed' }>;
+type TypedInput = Extract<RecordedInput, { kind: 'typed' }>;
 
 /** The microseconds between two evaluations of the goals. `close` is as frequent as in `npm run lesson`. */
 const INTERVAL = { close: 200_000, distant: 5_000_000 } as const;
@@ -19,12 +19,12 @@ const INTERVAL = { close: 200_000, distant: 5_000_000 } as const;
 const COMMAND_SECONDS = 30;
 const COLUMNS = 120;
 
-export interface Run {
+export interface ChallengeRun {
   sandbox: Sandbox;
   /** The student's inputs, with their times in this run. */
   inputs: readonly RecordedInput[];
   /** The times at which the goals are checked in full. The last is the end of the run. */
-  moments: readonly Micros[];
+  checkTimes: readonly Micros[];
   /** The engine version that recorded the run. */
   engine: number;
   playTo(until: Micros): void;
@@ -35,51 +35,52 @@ const goalsUse = ({ goals = [] }: Step, ...fields: string[]): boolean =>
   goals.some(({ check }) => usesAny(check, fields));
 
 /** Returns true if the goals depend on brief states, which the `distant` interval could miss. */
-export const needsCloseLook = (step: Step): boolean => goalsUse(step, 'ever', 'held');
+export const needsFrequentChecks = (step: Step): boolean => goalsUse(step, 'ever', 'held');
 
 /** Plays the whole run. Returns the goals when they were first all met, or else at the end. */
-export async function playChallenge(step: Step, run: Run, isClose: boolean): Promise<StepState> {
-  const { sandbox, moments } = run;
+export async function playChallenge(step: Step, run: ChallengeRun, checksFrequently: boolean): Promise<StepState> {
+  const { sandbox, checkTimes: moments } = run;
   const { world, platform } = sandbox;
   world.takeEvents();
   const watch = new StepWatch({ ...step, hints: [] }, world.snapshot());
   const typed = run.inputs.filter((input) => input.kind === 'typed');
-  const outputs = goalsUse(step, 'printed') ? new Outputs(sandbox) : null;
+  const outputs = goalsUse(step, 'printed') ? new OutputReplayer(sandbox) : null;
   const end = moments.at(-1)!;
   // The goals are also evaluated just before each fault, which can end a state that the student's page has seen.
-  const looks = [...moments, ...run.inputs.flatMap(({ kind, at }) => (kind === 'fault' ? [at - 1] : []))];
+  const sampleTimes = [...moments, ...run.inputs.flatMap(({ kind, at }) => (kind === 'fault' ? [at - 1] : []))];
   const slices = new Slices(platform, run.onProgress, end - world.now, run.inputs);
   const playTo = (until: Micros): boolean => {
     run.playTo(until);
     return true;
   };
-  const recorded = asRecordedBy(run.engine);
-  let met: StepState | null = null;
+  const adapter = adapterForEngine(run.engine);
+  let solvedState: StepState | null = null;
   let now = world.now;
   do {
     // A command is noted just before its time, when none of the inputs that it causes has been applied.
     while (typed[0] && typed[0].at <= now + 1) {
       const input = typed.shift()!;
       watch.noteCommand(input.host, input.command);
-      if (outputs && !met) watch.noteOutput(input.host, await outputs.of(input));
+      if (outputs && !solvedState) watch.noteOutput(input.host, await outputs.of(input));
     }
-    const stops = [typed[0] ? typed[0].at - 1 : end, ...looks.filter((at) => at > now)];
-    now = Math.min(end, now + INTERVAL[isClose ? 'close' : 'distant'], ...stops);
+    const stops = [typed[0] ? typed[0].at - 1 : end, ...sampleTimes.filter((at) => at > now)];
+    now = Math.min(end, now + INTERVAL[checksFrequently ? 'close' : 'distant'], ...stops);
     await slices.advance(world, now, playTo);
     run.playTo(now);
-    if (!met) {
+    if (!solvedState) {
       const snapshot = world.snapshot();
-      const events = world.takeEvents().map((event) => recorded.event(event, snapshot));
+      const events = world.takeEvents().map((event) => adapter.event(event, snapshot));
       watch.observe(snapshot, events);
-      if (isClose || moments.includes(now)) await watch.runTrials((check) => runTrial(recorded.check(check), sandbox));
-      if (watch.state.done) met = watch.state;
+      if (checksFrequently || moments.includes(now))
+        await watch.runTrials((check) => runTrial(adapter.check(check), sandbox));
+      if (watch.state.done) solvedState = watch.state;
     }
   } while (now < end || typed.length > 0);
-  return met ?? watch.state;
+  return solvedState ?? watch.state;
 }
 
 /** Reproduces the output of commands on a copy of the cluster. A recording stores none, since it could be forged. */
-class Outputs {
+class OutputReplayer {
   readonly #sandbox: Sandbox;
   /** The runner of the previous command, with the shell variables and files that earlier commands have left. */
   #runner: CommandRunner;
@@ -89,7 +90,7 @@ class Outputs {
     this.#runner = sandbox.runner;
   }
 
-  async of({ host, command }: Typed): Promise<string> {
+  async of({ host, command }: TypedInput): Promise<string> {
     const { runner } = copySandbox({ ...this.#sandbox, runner: this.#runner }, { keepsShells: true });
     if (!runner.host(host)) return '';
     this.#runner = runner;

@@ -7,7 +7,7 @@ import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { AdaptiveReplay } from '../../sandbox/replay/adaptive-replay.ts';
 import { type OnProgress, ReplayCancelled } from '../../sandbox/replay/slices.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
-import { playsAsSaved } from '../../sandbox/saved/marked-start.ts';
+import { isSameEngine } from '../../sandbox/saved/legacy-flags.ts';
 import { outcomeOf } from '../../sandbox/saved/outcome.ts';
 import { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
 import { branchesOf } from '../../sandbox/saved/saved-branches.ts';
@@ -17,18 +17,18 @@ import { type RecordedInput, Replayer, SessionRecording } from '../../sandbox/si
 import { restoreWorld, type World } from '../../sandbox/simulation/world.ts';
 import type { StepState } from '../goals/step-watch.ts';
 import type { Challenge } from '../grading/challenge.ts';
-import { needsCloseLook, playChallenge } from './challenge-player.ts';
+import { needsFrequentChecks, playChallenge } from './challenge-player.ts';
 import { type PreparedChallenge, prepareChallenge } from './prepare-challenge.ts';
-import { sealOf, takeoverIn } from './record-challenge.ts';
+import { sealOf, takeoverIndexIn } from './record-challenge.ts';
 
 /** The size of the cache of prepared clusters. */
-const MOST_PREPARED = 40;
+const MAX_CACHED_CLUSTERS = 40;
 /** The hint count is recovered by trying each number below this against the recording's seal (`sealOf`). */
-const MOST_HINTS = 100;
+const MAX_HINTS = 100;
 /** On a changed engine, the goals may be met this many microseconds later than recorded. */
-const GRACE = 30_000_000;
+const GRACE_MICROS = 30_000_000;
 
-interface Played {
+interface PlayedRun {
   state: StepState;
   world: World;
   prepared: PreparedChallenge;
@@ -81,25 +81,25 @@ export class Challenges {
     { withSession, onProgress = () => {} }: ReplayOptions,
   ): Promise<ChallengeReplay> {
     const { branches: _branches, branch: _branch, ...saved } = await decodeLink(recording.link);
-    const takeover = saved.inputs[takeoverIn(saved.inputs)];
+    const takeover = saved.inputs[takeoverIndexIn(saved.inputs)];
     if (takeover?.kind !== 'reseed') throw new InvalidSessionError(t`This is not the recording of an exercise.`);
     const prepared = await this.#prepare(challenge, onProgress, saved.outcome?.engine);
     const { now, executed } = restoreWorld(prepared.checkpoint);
     const isSameStart = takeover.at === now && takeover.after === executed;
-    const mustBeExact = isSameStart && playsAsSaved(saved);
-    const play = (from: PreparedChallenge, how: 'exactly' | 'by time'): Promise<Played> =>
-      this.#play(challenge, from, saved, recording, how, onProgress);
+    const mustBeExact = isSameStart && isSameEngine(saved);
+    const play = (from: PreparedChallenge, timing: 'exactly' | 'by time'): Promise<PlayedRun> =>
+      this.#play(challenge, from, saved, recording, timing, onProgress);
     const exact = isSameStart ? await play(prepared, 'exactly') : null;
     const isExact = exact?.world.eventHash === saved.hash;
-    const steered = () => prepareChallenge(challenge, this.#platform, onProgress, saved.outcome);
-    let played = exact && isExact ? exact : await play(await steered(), 'by time');
+    const prepareWithDecisions = () => prepareChallenge(challenge, this.#platform, onProgress, saved.outcome);
+    let played = exact && isExact ? exact : await play(await prepareWithDecisions(), 'by time');
     if (!isExact && !mustBeExact && !played.state.done && recording.metAt !== undefined) {
       // Imposing the recorded decisions shifts the random streams, so a goal's trial may break a tie differently.
-      const unsteered = await play(prepared, 'by time');
-      if (unsteered.state.done) played = unsteered;
+      const withoutDecisions = await play(prepared, 'by time');
+      if (withoutDecisions.state.done) played = withoutDecisions;
     }
     const { goals, seen = [], done } = played.state;
-    const hints = Array.from({ length: MOST_HINTS }, (_, count) => count);
+    const hints = Array.from({ length: MAX_HINTS }, (_, count) => count);
     return {
       isSolved: done,
       goals: goals.map((isMet, index) => ({ isMet, saw: seen[index] ?? '' })),
@@ -108,7 +108,7 @@ export class Challenges {
       seed: takeover.seed,
       hash: saved.hash,
       commands: saved.inputs
-        .slice(takeoverIn(saved.inputs))
+        .slice(takeoverIndexIn(saved.inputs))
         .flatMap((one) => (one.kind === 'typed' ? [one.command] : [])),
       began: played.began,
       recordedAt: saved.at,
@@ -126,21 +126,21 @@ export class Challenges {
     prepared: PreparedChallenge,
     saved: SavedSession,
     { metAt }: ChallengeRecording,
-    how: 'exactly' | 'by time',
+    timing: 'exactly' | 'by time',
     onProgress: OnProgress,
-  ): Promise<Played> {
+  ): Promise<PlayedRun> {
     const platform = this.#platform;
-    const first = takeoverIn(saved.inputs);
+    const takeoverIndex = takeoverIndexIn(saved.inputs);
     const engine = saved.outcome?.engine ?? 1;
-    const once = async (isClose: boolean): Promise<Played> => {
+    const playOnce = async (checksFrequently: boolean): Promise<PlayedRun> => {
       const world = restoreWorld(prepared.checkpoint);
       const began = world.now;
-      const delay = began - saved.inputs[first]!.at;
-      const inputs = saved.inputs.slice(first).map((input) => ({ ...input, at: input.at + delay }));
+      const delay = began - saved.inputs[takeoverIndex]!.at;
+      const inputs = saved.inputs.slice(takeoverIndex).map((input) => ({ ...input, at: input.at + delay }));
       const recording = new SessionRecording(prepared.start, prepared.inputs);
       const end = saved.at + delay;
-      const run = { ...branchesOf(saved)[0]!, inputs: saved.inputs.slice(first) };
-      const replayer = how === 'exactly' ? new Replayer(world, inputs) : null;
+      const run = { ...branchesOf(saved)[0]!, inputs: saved.inputs.slice(takeoverIndex) };
+      const replayer = timing === 'exactly' ? new Replayer(world, inputs) : null;
       const adaptive = new AdaptiveReplay({ world, recording }, run, delay);
       const playTo = (until: number): void => {
         if (!replayer) adaptive.playTo(Math.max(until, world.now));
@@ -148,10 +148,14 @@ export class Challenges {
         else replayer.playToPosition({ at: end, executed: saved.executed, inputs: inputs.length });
       };
       const claimed = metAt === undefined ? [] : [Math.min(end, metAt + delay)];
-      const moments = [...claimed, end, ...(replayer || metAt === undefined ? [] : [end + GRACE])];
+      const moments = [...claimed, end, ...(replayer || metAt === undefined ? [] : [end + GRACE_MICROS])];
       const sandbox = sandboxOf(world, prepared.start, readSavedFiles(saved.files), platform);
       sandbox.runner.clientStart.isInstant = engine < CLIENT_START_VERSION;
-      const state = await playChallenge(step, { sandbox, inputs, moments, engine, playTo, onProgress }, isClose);
+      const state = await playChallenge(
+        step,
+        { sandbox, inputs, checkTimes: moments, engine, playTo, onProgress },
+        checksFrequently,
+      );
       return {
         state,
         world,
@@ -160,16 +164,16 @@ export class Challenges {
         inputs: replayer ? [...prepared.inputs, ...inputs] : recording.inputs,
       };
     };
-    if (needsCloseLook(step)) return once(true);
-    const played = await once(false);
-    return played.state.done || metAt === undefined ? played : once(true);
+    if (needsFrequentChecks(step)) return playOnce(true);
+    const played = await playOnce(false);
+    return played.state.done || metAt === undefined ? played : playOnce(true);
   }
 
   async #prepare(challenge: Challenge, onProgress: OnProgress, engine = ENGINE_VERSION): Promise<PreparedChallenge> {
     const key = JSON.stringify([challenge, engine]);
     const prepared = this.#prepared.get(key) ?? prepareChallenge(challenge, this.#platform, onProgress, { engine });
     this.#prepared.set(key, prepared);
-    if (this.#prepared.size > MOST_PREPARED) this.#prepared.delete(this.#prepared.keys().next().value!);
+    if (this.#prepared.size > MAX_CACHED_CLUSTERS) this.#prepared.delete(this.#prepared.keys().next().value!);
     try {
       return await prepared;
     } catch (error) {

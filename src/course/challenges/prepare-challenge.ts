@@ -25,7 +25,7 @@ import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import type { RecordedInput, SessionInput } from '../../sandbox/simulation/recording.ts';
 import type { WorldCheckpoint } from '../../sandbox/simulation/world.ts';
 import { type Step, solutionOf } from '../format/lesson.ts';
-import { isVisitorsMove, type Move, moveOf } from '../format/move.ts';
+import { isVisitorsMove, type Move, parseMove } from '../format/move.ts';
 import type { Challenge } from '../grading/challenge.ts';
 import { TrialPlayer } from '../trials/trials.ts';
 
@@ -49,46 +49,53 @@ export async function prepareChallenge(
 ): Promise<PreparedChallenge> {
   // The timeout decides which step a failed request counts against, so a result keeps the one that it was earned with.
   const timeoutMs = engine < CLIENT_TIMEOUT_VERSION ? 1000 : CLIENT_TIMEOUT_MS;
-  const marks = {
+  const legacyFlags = {
     ...(engine < STRICT_JOINS_VERSION && { lenientJoins: true }),
     ...(engine < OWN_PAGES_VERSION && { noOwnPages: true }),
     ...(engine < FAILING_JOINS_VERSION && { endlessJoins: true }),
     ...(engine < LASTING_CONNECTIONS_VERSION && { briefConnections: true }),
   };
-  const { start, travel, files } = await openCluster(challenge, platform, onProgress, timeoutMs, decisions, marks);
+  const { start, travel, files } = await openCluster(
+    challenge,
+    platform,
+    onProgress,
+    timeoutMs,
+    decisions,
+    legacyFlags,
+  );
   const { world, recording } = travel.branch;
-  const note = (input: SessionInput): void => recording.note(world, input);
-  const sandbox = sandboxOf(world, start, files, platform, note);
+  const recordInput = (input: SessionInput): void => recording.note(world, input);
+  const sandbox = sandboxOf(world, start, files, platform, recordInput);
   sandbox.runner.clientStart.isInstant = engine < CLIENT_START_VERSION;
-  const player = new Preparer(sandbox);
+  const player = new EarlierStepPlayer(sandbox);
   player.clientTimeoutMs = timeoutMs;
-  for (const text of challenge.setup ?? []) await player.attempt(moveOf(text));
+  for (const text of challenge.setup ?? []) await player.playIfPossible(parseMove(text));
   for (const step of challenge.earlier) await player.solve(step);
   player.watch({ title: '', text: [] });
-  for (const text of challenge.step.run ?? []) await player.attempt(moveOf(text));
+  for (const text of challenge.step.run ?? []) await player.playIfPossible(parseMove(text));
   recording.apply(world, { kind: 'abandon' });
   return { start, inputs: recording.inputs, checkpoint: world.checkpoint(), files: sandbox.runner.changedFiles() };
 }
 
 /** Builds the cluster that a lesson's setup starts from. `legacyFlags` keep the behaviour of an earlier release. */
 export async function openCluster(
-  { start: written, moment }: Pick<Challenge, 'start' | 'moment'>,
+  { start: scenario, moment }: Pick<Challenge, 'start' | 'moment'>,
   platform: SandboxPlatform,
   onProgress: OnProgress,
   timeoutMs: number,
   decisions?: Decisions,
-  marks: Pick<Start, 'lenientJoins' | 'noOwnPages' | 'endlessJoins' | 'briefConnections'> = {},
+  legacyFlags: Pick<Start, 'lenientJoins' | 'noOwnPages' | 'endlessJoins' | 'briefConnections'> = {},
 ): Promise<{ start: Start; travel: TimeTravel; files: SavedFiles }> {
   if (moment === undefined) {
-    const start = { ...written, ...marks, ...(decisions && { decisions }) };
+    const start = { ...scenario, ...legacyFlags, ...(decisions && { decisions }) };
     const travel = new TimeTravel(start, platform.createWorld(start));
     startAmbientClients(travel, { timeoutMs });
     return { start, travel, files: {} };
   }
   // Only the history that led to the saved moment is needed.
   const { branches: _branches, branch: _branch, ...session } = await decodeLink(moment);
-  const marked = { ...session, start: { ...session.start, ...marks } };
-  const { start, travel, world } = await replaySavedSession(marked, platform, onProgress);
+  const legacySession = { ...session, start: { ...session.start, ...legacyFlags } };
+  const { start, travel, world } = await replaySavedSession(legacySession, platform, onProgress);
   travel.branch.recording.apply(world, { kind: 'abandon' });
   return { start, travel, files: readSavedFiles(session.files) };
 }
@@ -102,11 +109,11 @@ function withoutVisitors(moves: readonly Move[]): Move[] {
 }
 
 /** Plays the solutions of the steps before a challenge. */
-class Preparer extends TrialPlayer {
+class EarlierStepPlayer extends TrialPlayer {
   async solve(step: Step): Promise<void> {
     this.watch({ ...step, hints: [] });
-    for (const move of [(step.run ?? []).map(moveOf), solutionOf(step)].flatMap(withoutVisitors))
-      await this.attempt(move);
-    for (let left = TIMEOUT_SECONDS; left > 0 && !(await this.finish()).done; left--) await this.pass(1);
+    for (const move of [(step.run ?? []).map(parseMove), solutionOf(step)].flatMap(withoutVisitors))
+      await this.playIfPossible(move);
+    for (let left = TIMEOUT_SECONDS; left > 0 && !(await this.evaluateGoals()).done; left--) await this.pass(1);
   }
 }

@@ -13,7 +13,7 @@ import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 export const sealOf = (hash: string, hints: number): string => sha256(`${hash}\n${hints}`).slice(0, 16);
 
 /** Returns the index of the input with which the student takes over, or -1. */
-export const takeoverIn = (inputs: readonly RecordedInput[]): number =>
+export const takeoverIndexIn = (inputs: readonly RecordedInput[]): number =>
   inputs.findLastIndex(({ kind }) => kind === 'reseed');
 
 /**
@@ -26,7 +26,7 @@ export async function recordChallenge(
   metAt?: Micros,
 ): Promise<ChallengeRecording | null> {
   const { branches: _branches, branch: _branch, ...session } = saveSession(start, travel);
-  const takeover = takeoverIn(session.inputs);
+  const takeover = takeoverIndexIn(session.inputs);
   if (takeover < 0 || !travel.branch.recording.complete) return null;
   // The replay builds its own cluster. Earlier inputs and the summary would reveal solutions and an incident's cause.
   const { summary: _summary, ...outcome } = session.outcome!;

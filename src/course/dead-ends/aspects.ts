@@ -9,7 +9,7 @@ import type { MachineView, ServiceView, Snapshot } from '../../protocol/snapshot
 import { isStoreVisible } from '../goals/state-checks.ts';
 
 /** The aspects that a command or a fault changes directly. The most disruptive come first. */
-export const SETTINGS = [
+export const SETTING_ASPECTS = [
   'host',
   'power',
   'daemon',
@@ -31,9 +31,9 @@ export const SETTINGS = [
 ] as const;
 
 /** The aspects that follow from the settings, some seconds later. */
-export const EFFECTS = ['locked', 'failing', 'container', 'leader', 'tasks'] as const;
+export const EFFECT_ASPECTS = ['locked', 'failing', 'container', 'leader', 'tasks'] as const;
 
-export type AspectKind = (typeof SETTINGS)[number] | (typeof EFFECTS)[number];
+export type AspectKind = (typeof SETTING_ASPECTS)[number] | (typeof EFFECT_ASPECTS)[number];
 
 /** The kind, and then the names that it is about: `power node2`, `link node1 node2`, `tasks web node3`. */
 export type AspectKey = `${AspectKind}${string}`;
@@ -43,7 +43,7 @@ export type Aspects = Readonly<Partial<Record<AspectKey, string>>>;
 
 export const [YES, NO] = ['yes', 'no'];
 
-export function partsOf(key: AspectKey): { kind: AspectKind; names: string[] } {
+export function parseAspectKey(key: AspectKey): { kind: AspectKind; names: string[] } {
   const [kind, ...names] = key.split(' ');
   return { kind: kind as AspectKind, names };
 }
@@ -54,13 +54,13 @@ const ON_HOSTS: readonly AspectKind[] = ['host', 'link', 'container'];
 export const isInStore = (kind: AspectKind): boolean => IN_STORE.includes(kind);
 
 /** Returns true if the absence of such a key means "no", and not "unknown". */
-export const isPresence = (kind: AspectKind): boolean => IN_STORE.includes(kind) || ON_HOSTS.includes(kind);
+export const isAbsenceNo = (kind: AspectKind): boolean => IN_STORE.includes(kind) || ON_HOSTS.includes(kind);
 
 /** Returns false for an aspect in the managers' store while no manager can be asked. */
 export const isVisible = (kind: AspectKind, snapshot: Snapshot): boolean =>
   !isInStore(kind) || isStoreVisible(snapshot);
 
-export const isFailure = ({ code, subject }: Finding): boolean =>
+export const isServiceFailure = ({ code, subject }: Finding): boolean =>
   subject.kind === 'service' && TRAITS[code].failure !== null;
 
 type Entry = readonly [AspectKey, string];
@@ -85,34 +85,34 @@ export function aspectsOf(snapshot: Snapshot): Aspects {
     ...services.flatMap((service) => serviceAspects(service, snapshot)),
     ...networks.map(({ name }): Entry => [`network ${name}`, YES]),
     ...links.map(({ from, to }): Entry => [`link ${from} ${to}`, YES]),
-    ...findings.filter(isFailure).map(({ subject }): Entry => [`failing ${subject.name}`, YES]),
+    ...findings.filter(isServiceFailure).map(({ subject }): Entry => [`failing ${subject.name}`, YES]),
     ...tasks
       .filter(({ state, desiredState }) => state === 'running' && desiredState === 'running')
       .map(({ serviceName, machine }): Entry => [`tasks ${serviceName} ${machine}`, YES]),
-    ['clients', flag(network?.loads.some(({ ambient, running }) => ambient && running) ?? false)],
+    ['clients', yesOrNo(network?.loads.some(({ ambient, running }) => ambient && running) ?? false)],
   ];
   if (quorum?.leader) entries.push(['leader', quorum.leader]);
   return Object.fromEntries(entries);
 }
 
-const flag = (is: boolean): string => (is ? YES : NO);
+const yesOrNo = (is: boolean): string => (is ? YES : NO);
 
 function hostAspects(machine: MachineView): Entry[] {
   const { name, power, daemon, cable, swarm, closedPorts, mtu, containers } = machine;
   const { paused = false, diskFull = false, diskSync, clockRate } = machine.troubles ?? {};
   const entries: Entry[] = [
     [`host ${name}`, YES],
-    [`power ${name}`, flag(power)],
-    [`cable ${name}`, flag(cable)],
+    [`power ${name}`, yesOrNo(power)],
+    [`cable ${name}`, yesOrNo(cable)],
     [`firewall ${name}`, closedPorts.length > 0 ? JSON.stringify(closedPorts) : NO],
     [`hardware ${name}`, JSON.stringify([mtu, diskFull, diskSync, clockRate])],
     ...containers
       .filter(({ taskId, state }) => taskId === null && state === 'running')
       .map((container): Entry => [`container ${container.name} ${name}`, YES]),
   ];
-  if (power) entries.push([`daemon ${name}`, paused ? 'paused' : flag(daemon !== 'stopped')]);
+  if (power) entries.push([`daemon ${name}`, paused ? 'paused' : yesOrNo(daemon !== 'stopped')]);
   if (power && daemon === 'running' && swarm !== 'pending')
-    entries.push([`member ${name}`, flag(swarm !== 'inactive')], [`locked ${name}`, flag(swarm === 'locked')]);
+    entries.push([`member ${name}`, yesOrNo(swarm !== 'inactive')], [`locked ${name}`, yesOrNo(swarm === 'locked')]);
   // A manager that is off or still starting has the swarm on its disk.
   else if (machine.raft ?? machine.storedLog) entries.push([`member ${name}`, YES]);
   return entries;

@@ -7,22 +7,22 @@ import * as v from 'valibot';
 import type { Micros } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { type Lesson, movesOf, type Step, solutionOf } from '../format/lesson.ts';
-import { withRoles } from '../format/move.ts';
+import { resolveHostPlaceholders } from '../format/move.ts';
 import {
   type AspectKey,
   type AspectKind,
   type Aspects,
   aspectsOf,
-  EFFECTS,
+  EFFECT_ASPECTS,
+  isAbsenceNo,
   isInStore,
-  isPresence,
   isVisible,
   NO,
-  partsOf,
-  SETTINGS,
+  parseAspectKey,
+  SETTING_ASPECTS,
   YES,
 } from './aspects.ts';
-import { type RequestedChange, requestedBy, wordsIn } from './requested-changes.ts';
+import { changesRequestedBy, type RequestedChange, wordsIn } from './requested-changes.ts';
 
 export interface Difference {
   /** `messages` means that the held Raft messages may not be the ones that the step's solution delivers. */
@@ -44,21 +44,21 @@ export interface Drift {
 }
 
 /** Effects are blamed on a difference for this long after it has been undone. An election can take as long. */
-const AFTERMATH: Micros = 30e6;
+const EFFECT_WINDOW: Micros = 30e6;
 
-const KINDS: readonly AspectKind[] = [...SETTINGS, ...EFFECTS];
+const KINDS: readonly AspectKind[] = [...SETTING_ASPECTS, ...EFFECT_ASPECTS];
 /** A challenge whose solution causes one of these can be solved with any other, on any host. */
 const OUTAGES: readonly AspectKind[] = ['power', 'daemon', 'cable', 'link'];
-const isEffect = (kind: AspectKind): boolean => KINDS.indexOf(kind) >= SETTINGS.length;
+const isEffect = (kind: AspectKind): boolean => KINDS.indexOf(kind) >= SETTING_ASPECTS.length;
 
 /** Returns a drift without differences, which takes this snapshot as the expected state. */
-export function driftAt(snapshot: Snapshot): Drift {
+export function initialDrift(snapshot: Snapshot): Drift {
   const aspects = aspectsOf(snapshot);
   return { expected: aspects, actual: aspects, disturbedAt: null };
 }
 
 const aspectsSchema = v.record(
-  v.custom<AspectKey>((key) => typeof key === 'string' && KINDS.includes(partsOf(key as AspectKey).kind)),
+  v.custom<AspectKey>((key) => typeof key === 'string' && KINDS.includes(parseAspectKey(key as AspectKey).kind)),
   v.string(),
 );
 const driftSchema = v.object({ expected: aspectsSchema, actual: aspectsSchema, disturbedAt: v.nullable(v.number()) });
@@ -71,7 +71,7 @@ export class DriftWatch {
   readonly #step: Step;
   /** The changes of all the step's actions, and of those among them that are left to the learner. */
   readonly #requested: readonly RequestedChange[];
-  readonly #learners: readonly RequestedChange[];
+  readonly #learnerChanges: readonly RequestedChange[];
   /** The changes whose effects may still be pending. Null until an earlier step has changed something. */
   readonly #recent: readonly RequestedChange[] | null;
   readonly #words: ReadonlySet<string>;
@@ -82,15 +82,20 @@ export class DriftWatch {
   constructor(lesson: Lesson, index: number, start: Snapshot, drift: Drift) {
     const step = lesson.steps[index]!;
     const changesOf = (one: Step): RequestedChange[] =>
-      movesOf(one).flatMap((move) => requestedBy(withRoles(move, start), lesson.start.files ?? {}));
+      movesOf(one).flatMap((move) =>
+        changesRequestedBy(resolveHostPlaceholders(move, start), lesson.start.files ?? {}),
+      );
     const previous = lesson.steps.slice(0, index).findLast((one) => changesOf(one).length > 0);
     this.#step = step;
     this.#requested = changesOf(step);
-    this.#learners = changesOf({ ...step, run: [] });
+    this.#learnerChanges = changesOf({ ...step, run: [] });
     this.#recent = previous ? [...changesOf(previous), ...this.#requested] : null;
     this.#words = new Set(
       wordsIn(
-        JSON.stringify([step.goals?.map(({ check }) => check), movesOf(step).map((move) => withRoles(move, start))]),
+        JSON.stringify([
+          step.goals?.map(({ check }) => check),
+          movesOf(step).map((move) => resolveHostPlaceholders(move, start)),
+        ]),
       ),
     );
     this.#deliversMessages = solutionOf(step).some(
@@ -112,9 +117,9 @@ export class DriftWatch {
       if (this.#requested.some((change) => covers(change, kind, names) && change.leadsTo?.(value)))
         expected[[kind, ...names].join(' ') as AspectKey] = value;
     const changes = changesSince(before.actual, snapshot);
-    const take = (effects: boolean, isExpected: (key: AspectKey, value: string) => boolean): void => {
+    const applyChanges = (effects: boolean, isExpected: (key: AspectKey, value: string) => boolean): void => {
       for (const [key, value] of changes) {
-        if (isEffect(partsOf(key).kind) !== effects) continue;
+        if (isEffect(parseAspectKey(key).kind) !== effects) continue;
         actual[key] = value;
         if (valueIn(expected, key) === undefined || isExpected(key, value)) expected[key] = value;
       }
@@ -123,11 +128,14 @@ export class DriftWatch {
     const isUnknown =
       before.actual.leader === undefined &&
       snapshot.machines.some(({ name }) => before.actual[`member ${name}`] !== NO);
-    take(false, (key, value) => (isUnknown && isInStore(partsOf(key).kind)) || this.#isRequested(key, value, isDone));
+    applyChanges(
+      false,
+      (key, value) => (isUnknown && isInStore(parseAspectKey(key).kind)) || this.#isRequested(key, value, isDone),
+    );
     const isDisturbed = differencesOf({ expected, actual }).some(isDisturbance);
     const disturbedAt = isDisturbed ? snapshot.now : before.disturbedAt;
-    const isCalm = disturbedAt === null || snapshot.now - disturbedAt > AFTERMATH;
-    take(true, (key, value) => isCalm && this.#isNatural(key, value));
+    const isUndisturbed = disturbedAt === null || snapshot.now - disturbedAt > EFFECT_WINDOW;
+    applyChanges(true, (key, value) => isUndisturbed && this.#isExpectedEffect(key, value));
     this.#drift = { expected, actual, disturbedAt };
   }
 
@@ -151,30 +159,30 @@ export class DriftWatch {
 
   /** Returns true if the step asks for this change. Until it is done, so do mistakes and other ways to solve it. */
   #isRequested(key: AspectKey, value: string, isDone: boolean): boolean {
-    const { kind, names } = partsOf(key);
-    const isOpen = !isDone || !this.#step.goals;
+    const { kind, names } = parseAspectKey(key);
+    const acceptsAnyValue = !isDone || !this.#step.goals;
     const requested = this.#requested.filter((change) => covers(change, kind, names));
-    if (requested.some(({ leadsTo }) => leadsTo?.(value) ?? isOpen)) return true;
+    if (requested.some(({ leadsTo }) => leadsTo?.(value) ?? acceptsAnyValue)) return true;
     if (isDone) return false;
-    if (this.#learners.some((change) => covers(change, kind, names))) return true;
+    if (this.#learnerChanges.some((change) => covers(change, kind, names))) return true;
     const isAboutFaults =
-      this.#step.kind === 'challenge' && this.#learners.some((change) => OUTAGES.includes(change.kind));
+      this.#step.kind === 'challenge' && this.#learnerChanges.some((change) => OUTAGES.includes(change.kind));
     if (isAboutFaults && OUTAGES.includes(kind)) return true;
     if (!names.some((name) => this.#words.has(name))) return false;
     // A step without a solution may ask for any change to the objects that its goals name.
     if (solutionOf(this.#step).length === 0 && !this.#step.run) return true;
-    const isOwnWay = ['replicas', 'image', 'spec'].includes(kind) || isAddition({ kind, actual: value });
-    return this.#step.kind === 'challenge' && isOwnWay;
+    const isAlternativeSolution = ['replicas', 'image', 'spec'].includes(kind) || isAddition({ kind, actual: value });
+    return this.#step.kind === 'challenge' && isAlternativeSolution;
   }
 
   /** Returns true if an effect is expected. An unexplained failure reveals a spec change that no snapshot shows. */
-  #isNatural(key: AspectKey, value: string): boolean {
-    const { kind, names } = partsOf(key);
+  #isExpectedEffect(key: AspectKey, value: string): boolean {
+    const { kind, names } = parseAspectKey(key);
     if (kind !== 'failing') return true;
     // A crash loop pauses between its attempts, so a failure stays expected.
     if (value === NO) return false;
-    const isOfServices = (one: AspectKind): boolean => ['service', 'replicas', 'image', 'spec'].includes(one);
-    return this.#recent?.some((change) => !isOfServices(change.kind) || names.some(change.concerns)) ?? true;
+    const isServiceSetting = (one: AspectKind): boolean => ['service', 'replicas', 'image', 'spec'].includes(one);
+    return this.#recent?.some((change) => !isServiceSetting(change.kind) || names.some(change.concerns)) ?? true;
   }
 }
 
@@ -188,7 +196,7 @@ const isAddition = ({ kind, actual }: Pick<Difference, 'kind' | 'actual'>): bool
 const isDisturbance = (difference: AspectDifference): boolean => !isEffect(difference.kind) && !isAddition(difference);
 
 const valueIn = (aspects: Aspects, key: AspectKey): string | undefined =>
-  aspects[key] ?? (isPresence(partsOf(key).kind) ? NO : undefined);
+  aspects[key] ?? (isAbsenceNo(parseAspectKey(key).kind) ? NO : undefined);
 
 const keysOf = (...all: Aspects[]): AspectKey[] => [...new Set(all.flatMap(Object.keys))] as AspectKey[];
 
@@ -197,7 +205,7 @@ function changesSince(before: Aspects, snapshot: Snapshot): [AspectKey, string][
   return keysOf(before, now).flatMap((key): [AspectKey, string][] => {
     const value = valueIn(now, key);
     if (value === undefined || value === valueIn(before, key)) return [];
-    return isVisible(partsOf(key).kind, snapshot) ? [[key, value]] : [];
+    return isVisible(parseAspectKey(key).kind, snapshot) ? [[key, value]] : [];
   });
 }
 
@@ -205,7 +213,7 @@ function differencesOf(drift: Pick<Drift, 'expected' | 'actual'>): AspectDiffere
   return keysOf(drift.expected, drift.actual).flatMap((key) => {
     const [expected, actual] = [valueIn(drift.expected, key), valueIn(drift.actual, key)];
     if (expected === undefined || actual === undefined || expected === actual) return [];
-    const { kind, names } = partsOf(key);
+    const { kind, names } = parseAspectKey(key);
     return kind === 'failing' && actual === NO ? [] : [{ kind, names, expected, actual }];
   });
 }

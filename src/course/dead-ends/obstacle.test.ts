@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { WatchedLesson } from '../../testing/lessons/watched-lesson.ts';
 import { readMarkdownLesson } from '../format/markdown/read-markdown.ts';
-import { moveOf } from '../format/move.ts';
+import { parseMove } from '../format/move.ts';
 import { readDrift } from './drift.ts';
 
 const fence = (kind: string, text: string): string => `\`\`\`${kind}\n${text}\n\`\`\``;
@@ -37,7 +37,7 @@ ${fence('solution', 'node1: docker service update -d --network-add site web')}
 
 async function obstacleAfter(step: number, actions: string[]) {
   const run = await WatchedLesson.restore(lesson, step);
-  await run.play([...actions, 'wait 40'].map(moveOf));
+  await run.play([...actions, 'wait 40'].map(parseMove));
   return run.obstacle;
 }
 

@@ -1,15 +1,15 @@
 /** Explains to the student which unrequested changes to the cluster (`drift.ts`) keep a step's goals from being met. */
 import { t } from '@lingui/core/macro';
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
-import { wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { findingTextOf } from '../../diagnosis/findings/finding-words.ts';
 import { outageRemedy, outageText } from '../../diagnosis/words/findings/outage-text.ts';
 import { remedyText } from '../../diagnosis/words/findings/remedy-text.ts';
 import { sentences } from '../../diagnosis/words/findings/words.ts';
 import type { Finding, NodeOutage } from '../../protocol/finding.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { type Check, fits } from '../format/check.ts';
+import { type Check, matchesCount } from '../format/check.ts';
 import type { Step } from '../format/lesson.ts';
-import { isFailure, NO, YES } from './aspects.ts';
+import { isServiceFailure, NO, YES } from './aspects.ts';
 import type { Difference } from './drift.ts';
 
 export interface Obstacle {
@@ -30,10 +30,12 @@ export function obstacleOf(
   differences: readonly Difference[],
   { findings = [] }: Snapshot,
 ): Obstacle | null {
-  const needs = (step.goals ?? []).flatMap(({ check }, index) => (met[index] ? [] : requiredBy(check)));
-  const paralysis = findings.find((finding) => isParalysis(finding, differences));
-  const isBlocking = (difference: Difference): boolean => needs.some((need) => contradicts(difference, need));
-  const isAbsentManager = ({ names }: Difference): boolean => names.some((name) => absentIn(paralysis).includes(name));
+  const requiredChecks = (step.goals ?? []).flatMap(({ check }, index) => (met[index] ? [] : requiredChecksOf(check)));
+  const quorumLoss = findings.find((finding) => isQuorumLossFrom(finding, differences));
+  const isBlocking = (difference: Difference): boolean =>
+    requiredChecks.some((required) => contradicts(difference, required));
+  const isAbsentManager = ({ names }: Difference): boolean =>
+    names.some((name) => missingManagersIn(quorumLoss).includes(name));
   const ranked = [...differences.filter(isAbsentManager), ...differences.filter(isBlocking), ...differences];
   // One sentence about an object is enough, because the rest usually follows from it.
   const shown = ranked.filter((one, index) => ranked.findIndex(({ names }) => names[0] === one.names[0]) === index);
@@ -42,10 +44,10 @@ export function obstacleOf(
   const causes = shown.filter(({ kind }) => !['tasks', 'leader'].includes(kind));
   const symptoms = (causes.length > 0 ? causes : shown).map((difference) => symptomOf(difference, findings));
   // The finding's cause is left out, because it would name the faults that a challenge asks the learner to find.
-  const effect = paralysis ? [wordsOf(paralysis, findings).symptom] : [];
+  const effect = quorumLoss ? [findingTextOf(quorumLoss, findings).symptom] : [];
   const outage = symptoms.length === 1 ? outageOf(first) : null;
   return {
-    isCertain: differences.some(isBlocking) || (paralysis !== undefined && needs.some(needsLeader)),
+    isCertain: differences.some(isBlocking) || (quorumLoss !== undefined && requiredChecks.some(needsLeader)),
     symptoms: [...effect, ...[...new Set(symptoms)].slice(0, MAX_SYMPTOMS)],
     remedy:
       outage && !['left', 'machine-removed'].includes(outage) ? remedyText(outageRemedy(first.names[0]!, outage)) : '',
@@ -53,34 +55,35 @@ export function obstacleOf(
 }
 
 /** Returns the checks that must all hold for this one to hold. */
-function requiredBy(check: Check): Check[] {
-  if ('all' in check) return check.all.flatMap(requiredBy);
-  return 'held' in check ? requiredBy(check.held) : [check];
+function requiredChecksOf(check: Check): Check[] {
+  if ('all' in check) return check.all.flatMap(requiredChecksOf);
+  return 'held' in check ? requiredChecksOf(check.held) : [check];
 }
 
-const needsLeader = (need: Check): boolean => 'leader' in need && need.leader !== 'nobody';
+const needsLeader = (required: Check): boolean => 'leader' in required && required.leader !== 'nobody';
 
-function contradicts({ kind, names: [name], actual }: Difference, need: Check): boolean {
+function contradicts({ kind, names: [name], actual }: Difference, required: Check): boolean {
   if (actual !== NO) return false;
-  if (kind === 'service' && 'service' in need) return need.service === name && need.desired !== 0;
-  if (kind === 'service' && 'tasks' in need) return need.tasks === name && !fits(need.count, 0);
-  if (kind === 'network') return 'network' in need && need.network === name;
-  if ('machine' in need) return need.machine === name && (kind === 'host' || (kind === 'power' && need.power === true));
-  if (!('node' in need) || need.node !== name) return false;
-  const mustAnswer = need.state === 'ready' || need.reachability === 'reachable';
+  if (kind === 'service' && 'service' in required) return required.service === name && required.desired !== 0;
+  if (kind === 'service' && 'tasks' in required) return required.tasks === name && !matchesCount(required.count, 0);
+  if (kind === 'network') return 'network' in required && required.network === name;
+  if ('machine' in required)
+    return required.machine === name && (kind === 'host' || (kind === 'power' && required.power === true));
+  if (!('node' in required) || required.node !== name) return false;
+  const mustAnswer = required.state === 'ready' || required.reachability === 'reachable';
   return kind === 'node' || (mustAnswer && ['host', 'power', 'daemon', 'member'].includes(kind));
 }
 
 /** Returns true if the finding reports a lost quorum or last manager, and a difference concerns a missing manager. */
-function isParalysis(finding: Finding, differences: readonly Difference[]): boolean {
-  const absent = absentIn(finding);
+function isQuorumLossFrom(finding: Finding, differences: readonly Difference[]): boolean {
+  const absent = missingManagersIn(finding);
   return (
     finding.severity === 'problem' &&
     differences.some(({ kind, names }) => kind !== 'tasks' && names.some((name) => absent.includes(name)))
   );
 }
 
-function absentIn(finding: Finding | undefined): string[] {
+function missingManagersIn(finding: Finding | undefined): string[] {
   if (finding?.code === 'quorum-lost') return finding.figures.missing.map(({ node }) => node);
   return finding?.code === 'no-manager' && finding.figures.last ? [finding.figures.last.node] : [];
 }
@@ -98,14 +101,14 @@ function symptomOf(difference: Difference, findings: readonly Finding[]): string
   const outage = outageOf(difference);
   if (outage) return outageText(names[0]!, outage);
   // Where the lesson has a fault of its own, the finding may be about that one.
-  const isMixed = (kind === 'firewall' || kind === 'link') && expected !== NO;
+  const hasLessonFault = (kind === 'firewall' || kind === 'link') && expected !== NO;
   const finding = findings.find(
     (one) =>
-      (kind === 'failing' || kind === 'image' ? isFailure(one) : TRAITS[one.code].aspect === kind) &&
+      (kind === 'failing' || kind === 'image' ? isServiceFailure(one) : TRAITS[one.code].category === kind) &&
       (kind === 'link' || one.subject.name === names[0]),
   );
-  if (!finding || isMixed) return differenceText(difference);
-  return sentences(kind === 'image' && differenceText(difference), wordsOf(finding, findings).symptom);
+  if (!finding || hasLessonFault) return differenceText(difference);
+  return sentences(kind === 'image' && differenceText(difference), findingTextOf(finding, findings).symptom);
 }
 
 /** Describes a difference that the diagnosis has no finding for, because it is no problem to Swarm. */

@@ -14,7 +14,7 @@ export interface RequestedChange {
 /** The new value of each aspect: `FROM_COMMAND` if it is a word of the command, and null if it is unknown. */
 type Changes = Partial<Record<AspectKind, string | null>>;
 
-const SPELLED = 'spelled';
+const FROM_COMMAND = 'spelled';
 
 const FAULT_CHANGES: Record<FaultKind, Changes> = {
   'power-off': { power: NO },
@@ -77,7 +77,7 @@ const STORE_SETTINGS: Changes = {
 const COMMAND_CHANGES: readonly [RegExp, 'named' | 'own host' | 'any', Changes][] = [
   [/\bservice create\b/, 'named', { service: YES, ...SERVICE_SETTINGS }],
   [/\bservice (rm|remove)\b/, 'named', { service: NO }],
-  [/\bservice scale\b/, 'named', { replicas: SPELLED }],
+  [/\bservice scale\b/, 'named', { replicas: FROM_COMMAND }],
   [/\bservice (update|rollback)\b/, 'named', SERVICE_SETTINGS],
   [/\bstack (deploy|up)\b/, 'named', { service: YES, network: YES, ...SERVICE_SETTINGS }],
   [/\bstack (rm|remove|down)\b|--prune\b/, 'named', { service: NO, network: NO }],
@@ -86,7 +86,7 @@ const COMMAND_CHANGES: readonly [RegExp, 'named' | 'own host' | 'any', Changes][
   [/\b(network|system) prune\b/, 'any', { network: NO }],
   [/\bnode promote\b/, 'named', { role: 'manager' }],
   [/\bnode demote\b/, 'named', { role: 'worker' }],
-  [/\bnode update\b/, 'named', { role: SPELLED, availability: SPELLED }],
+  [/\bnode update\b/, 'named', { role: FROM_COMMAND, availability: FROM_COMMAND }],
   [/\bnode update\b.*--label/, 'named', { labels: null }],
   [/\bnode (rm|remove)\b/, 'named', { node: NO }],
   [/\bswarm (init|join)(?!-)/, 'own host', { member: YES, node: YES, role: null, availability: null, labels: null }],
@@ -103,12 +103,12 @@ const COMMAND_CHANGES: readonly [RegExp, 'named' | 'own host' | 'any', Changes][
 ];
 
 /** Returns the changes that a move asks for. A script in the lesson's `files` counts as part of its command. */
-export function requestedBy(move: Move, files: Readonly<Record<string, string>>): RequestedChange[] {
+export function changesRequestedBy(move: Move, files: Readonly<Record<string, string>>): RequestedChange[] {
   if (move.kind === 'wait') return [];
-  if (move.kind === 'clients') return listed({ clients: move.perSecond > 0 ? YES : NO }, () => true);
+  if (move.kind === 'clients') return toRequestedChanges({ clients: move.perSecond > 0 ? YES : NO }, () => true);
   if (move.kind === 'fault') {
     const hosts = hostsOfFault(move.fault);
-    return listed(FAULT_CHANGES[move.fault.kind], (name) => hosts.length === 0 || hosts.includes(name));
+    return toRequestedChanges(FAULT_CHANGES[move.fault.kind], (name) => hosts.length === 0 || hosts.includes(name));
   }
   const scripts = Object.entries(files).filter(([name]) => name.endsWith('.sh') && move.command.includes(name));
   const text = [move.command, ...scripts.map(([, script]) => script)].join('\n');
@@ -123,16 +123,20 @@ export function requestedBy(move: Move, files: Readonly<Record<string, string>>)
     any: () => true,
   };
   return COMMAND_CHANGES.flatMap(([pattern, scope, changes]) =>
-    pattern.test(text) ? listed(changes, concerns[scope], words) : [],
+    pattern.test(text) ? toRequestedChanges(changes, concerns[scope], words) : [],
   );
 }
 
 export const wordsIn = (text: string): string[] => text.match(/\w[\w.-]*/g) ?? [];
 
-function listed(changes: Changes, concerns: (name: string) => boolean, words: string[] = []): RequestedChange[] {
+function toRequestedChanges(
+  changes: Changes,
+  concerns: (name: string) => boolean,
+  words: string[] = [],
+): RequestedChange[] {
   return Object.entries(changes).map(([kind, to]) => ({
     kind: kind as AspectKind,
     concerns,
-    ...(to !== null && { leadsTo: (value: string) => (to === SPELLED ? words.includes(value) : value === to) }),
+    ...(to !== null && { leadsTo: (value: string) => (to === FROM_COMMAND ? words.includes(value) : value === to) }),
   }));
 }

@@ -50,26 +50,26 @@ export function operandsOf(check: Check): readonly Check[] {
   return 'held' in check ? [check.held] : [];
 }
 
-export function leavesOf(check: Check): Check[] {
+export function leafChecksOf(check: Check): Check[] {
   const operands = operandsOf(check);
-  return operands.length > 0 ? operands.flatMap(leavesOf) : [check];
+  return operands.length > 0 ? operands.flatMap(leafChecksOf) : [check];
 }
 
 /** Returns true if the check asks that something does not happen, so that it holds at first and can only break. */
 export function isInvariant(check: Check): boolean {
   if ('all' in check) return check.all.every(isInvariant);
-  if ('not' in check) return isLasting(check.not);
-  return 'available' in check || ('failedRequests' in check && fits(check.failedRequests, 0));
+  if ('not' in check) return staysTrueOnceMet(check.not);
+  return 'available' in check || ('failedRequests' in check && matchesCount(check.failedRequests, 0));
 }
 
 /** Returns true if the check holds for good once it has held. */
-export function isLasting(check: Check): boolean {
-  if ('any' in check) return check.any.every(isLasting);
+export function staysTrueOnceMet(check: Check): boolean {
+  if ('any' in check) return check.any.every(staysTrueOnceMet);
   return 'ever' in check || 'asked' in check || ('happened' in check && check.times === undefined);
 }
 
 /** Returns true if the value satisfies the count. */
-export function fits(count: Count | undefined, value: number): boolean {
+export function matchesCount(count: Count | undefined, value: number): boolean {
   if (count === undefined) return true;
   if (typeof count === 'number') return value === count;
   return value >= (count.min ?? 0) && value <= (count.max ?? Number.POSITIVE_INFINITY);

@@ -157,7 +157,7 @@ export function resolveFault(fault: Fault, { machines }: Pick<Snapshot, 'machine
 }
 
 /** The inverse of `resolveFault`: replaces a container's id with the name of its service, or with its own name. */
-export function portableFault(fault: Fault, { machines, tasks }: Pick<Snapshot, 'machines' | 'tasks'>): Fault {
+export function toLessonFault(fault: Fault, { machines, tasks }: Pick<Snapshot, 'machines' | 'tasks'>): Fault {
   if (fault.kind !== 'container-crash') return fault;
   const containers = machines.find(({ name }) => name === fault.machine)?.containers ?? [];
   const found = containers.find(({ id, name }) => id.startsWith(fault.container) || name === fault.container);

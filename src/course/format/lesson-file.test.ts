@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { writeFault } from '../../protocol/fault-syntax.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { portableFault, resolveFault } from './fault-text.ts';
+import { resolveFault, toLessonFault } from './fault-text.ts';
 import type { Lesson } from './lesson.ts';
 import { readCheckText, readLesson, writeLesson } from './lesson-file.ts';
-import { moveOf } from './move.ts';
+import { parseMove } from './move.ts';
 
 const step = { title: 'One', text: ['Look: [node1: docker node ls]'] };
 const file = (change: object) =>
@@ -100,7 +100,7 @@ describe('faults in a lesson', () => {
     '!port-close node2 4789/udp',
     '!container-crash node4 web 137',
   ])('%s', (text) => {
-    const move = moveOf(text);
+    const move = parseMove(text);
     expect(move.kind === 'fault' && `!${writeFault(move.fault)}`).toBe(text);
   });
 
@@ -113,7 +113,7 @@ describe('faults in a lesson', () => {
     '!link-quality node1 node2',
     '!port-close node1 4789',
   ])('%s is rejected', (text) => {
-    expect(() => moveOf(text)).toThrow(TypeError);
+    expect(() => parseMove(text)).toThrow(TypeError);
   });
 
   it('name a container in a way that works in every cluster', () => {
@@ -124,7 +124,7 @@ describe('faults in a lesson', () => {
     };
     const snapshot = cluster as unknown as Snapshot;
     const fault = { kind: 'container-crash', machine: 'node1', container: 'ab12', exitCode: 1 } as const;
-    const told = portableFault(fault, snapshot);
+    const told = toLessonFault(fault, snapshot);
     expect(writeFault(told)).toBe('container-crash node1 web 1');
     expect(resolveFault(told, snapshot)).toEqual(fault);
   });

@@ -10,8 +10,8 @@ import { isMove } from './move.ts';
 
 /** Returns the contents of the lesson's file. */
 export function writeLesson({ title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
-  const begins = moment === undefined ? { start: start.name } : { moment };
-  return JSON.stringify({ swarmscopeLesson: 1, title, about, ...begins, lens, steps }, null, 2);
+  const startFields = moment === undefined ? { start: start.name } : { moment };
+  return JSON.stringify({ swarmscopeLesson: 1, title, about, ...startFields, lens, steps }, null, 2);
 }
 
 /** Parses a lesson file and gives the lesson this `id`. A draft may have invalid buttons. Throws `BadLesson`. */
@@ -41,7 +41,7 @@ export function readCheckText(text: string): Check {
 }
 
 /** Returns the first text in brackets that is not a valid button, or null if there is none. */
-export function unreadableButton(paragraphs: readonly string[]): string | null {
+export function firstInvalidButton(paragraphs: readonly string[]): string | null {
   for (const [, inner] of paragraphs.join('\n').matchAll(/`[^`]+`|\[([^\]]+)\]/g))
     if (inner !== undefined && !isMove(inner)) return `[${inner}]`;
   return null;
@@ -49,9 +49,9 @@ export function unreadableButton(paragraphs: readonly string[]): string | null {
 
 function readStep(value: unknown, where: string, isDraft: boolean): Step {
   const { title, kind, text, goals, hints, predict, solution, lens } = parse(stepSchema, value, where);
-  const unreadable = unreadableButton(text) ?? solution?.find((move) => !isMove(move));
-  if (!isDraft && unreadable !== undefined)
-    throw new BadLesson(t`${where} has an invalid button: ${unreadable.slice(0, 80)}`);
+  const invalidButton = firstInvalidButton(text) ?? solution?.find((move) => !isMove(move));
+  if (!isDraft && invalidButton !== undefined)
+    throw new BadLesson(t`${where} has an invalid button: ${invalidButton.slice(0, 80)}`);
   return {
     title,
     ...(kind && { kind }),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { plainText } from './blocks.ts';
-import { asForm, fileOf, readLessonFile } from './lesson-formats.ts';
+import { lessonFileOf, readLessonFile, toEditorForm } from './lesson-formats.ts';
 
 const read = (text) => readLessonFile(text, 'own-a');
 const formatOne = (...steps) =>
@@ -17,15 +17,15 @@ const step = {
 
 describe('a lesson from the form', () => {
   test('is saved as Markdown, which opens in the form again', () => {
-    const { text, extension } = fileOf(formatOne(step));
+    const { text, extension } = lessonFileOf(formatOne(step));
     expect(extension).toBe('md');
-    expect(asForm(read(text))).toEqual(formatOne(step));
+    expect(toEditorForm(read(text))).toEqual(formatOne(step));
   });
 
   test.each(['# a', '- a', '1. a', '> a', '---', '<b>a</b> *b* _c_ ~d~ \\ &amp; a|b', '``` a', 'a [ b'])(
     'keeps the text %s as it is',
     (line) => {
-      const { text, extension } = fileOf(formatOne({ title: 'One', text: [line] }));
+      const { text, extension } = lessonFileOf(formatOne({ title: 'One', text: [line] }));
       expect(extension).toBe('md');
       expect(read(text).steps[0].blocks.map((block) => plainText(block.text))).toEqual([line]);
     },
@@ -33,8 +33,8 @@ describe('a lesson from the form', () => {
 
   test('stays in format 1 if Markdown would change a command', () => {
     const lesson = formatOne({ title: 'One', text: ['[node1: echo "a\nwait 1"]'] });
-    expect(fileOf(lesson).extension).toBe('json');
-    expect(read(fileOf(lesson).text)).toEqual(lesson);
+    expect(lessonFileOf(lesson).extension).toBe('json');
+    expect(read(lessonFileOf(lesson).text)).toEqual(lesson);
   });
 });
 
@@ -42,9 +42,9 @@ describe('a lesson written in Markdown', () => {
   test.each(['- a list', '**bold**', '<!-- a note -->', '```run\nwait 1\n```'])(
     'with %j is never put in the form',
     (more) => {
-      const source = `${fileOf(formatOne(step)).text}\n${more}\n`;
-      expect(asForm(read(source))).toBeNull();
-      expect(fileOf(read(source)).text).toBe(source);
+      const source = `${lessonFileOf(formatOne(step)).text}\n${more}\n`;
+      expect(toEditorForm(read(source))).toBeNull();
+      expect(lessonFileOf(read(source)).text).toBe(source);
     },
   );
 });

@@ -1,7 +1,7 @@
 /** Chooses between the two formats of lesson files: JSON (format 1) and Markdown (format 2). */
 import type { Block } from './blocks.ts';
 import { buttonsOf, type Lesson, type Step, solutionOf } from './lesson.ts';
-import { readLesson, unreadableButton, writeLesson } from './lesson-file.ts';
+import { firstInvalidButton, readLesson, writeLesson } from './lesson-file.ts';
 import { BadLesson, LessonMistake } from './markdown/mistake.ts';
 import { readAttempts, readMarkdownLesson } from './markdown/read-markdown.ts';
 import { writeMarkdownLesson, writeMove } from './markdown/write-markdown.ts';
@@ -19,22 +19,22 @@ export function readWithSource(source: string, id: string): Lesson {
 /** Returns the lesson's Markdown, or null if that would lose something, such as a command of several lines. */
 export function markdownOf(lesson: Lesson): string | null {
   if (lesson.source !== undefined) return lesson.source;
-  if (lesson.steps.some(({ text }) => unreadableButton(text) !== null)) return null;
+  if (lesson.steps.some(({ text }) => firstInvalidButton(text) !== null)) return null;
   const source = writeMarkdownLesson(lesson);
   try {
-    return actionsOf(readMarkdownLesson(source, lesson.id)) === actionsOf(lesson) ? source : null;
+    return serializeActions(readMarkdownLesson(source, lesson.id)) === serializeActions(lesson) ? source : null;
   } catch (error) {
     if (error instanceof BadLesson) return null;
     throw error;
   }
 }
 
-function actionsOf({ steps }: Lesson): string {
+function serializeActions({ steps }: Lesson): string {
   return JSON.stringify(steps.map((step) => [buttonsOf(step), solutionOf(step)].map((moves) => moves.map(writeMove))));
 }
 
 /** Returns the file to download: Markdown, or JSON for a lesson that Markdown cannot hold. */
-export function fileOf(lesson: Lesson): { text: string; extension: string; type: string } {
+export function lessonFileOf(lesson: Lesson): { text: string; extension: string; type: string } {
   const text = markdownOf(lesson);
   return text === null
     ? { text: writeLesson(lesson), extension: 'json', type: 'application/json' }
@@ -42,7 +42,7 @@ export function fileOf(lesson: Lesson): { text: string; extension: string; type:
 }
 
 /** Returns the lesson as the editor's form holds it, or null unless the form would write the very same file. */
-export function asForm({ source, ...lesson }: Lesson): Lesson | null {
+export function toEditorForm({ source, ...lesson }: Lesson): Lesson | null {
   if (source === undefined) return lesson;
   const steps = lesson.steps.map(({ blocks = [], ...step }): Step => ({ ...step, text: blocks.flatMap(formLines) }));
   const form = { ...lesson, steps };

@@ -25,11 +25,11 @@ export const list = <Item extends v.GenericSchema>(item: Item, maxLength: number
   v.pipe(v.array(v.unknown()), v.maxLength(maxLength), v.array(item));
 
 /** The schema of a Markdown format's version number. It is optional, so that a file written by hand needs none. */
-export const formatNumber = (known: number, refusal: () => string) =>
+export const formatVersion = (known: number, errorMessage: () => string) =>
   v.optional(
     v.pipe(
       v.unknown(),
-      v.check((format) => format === known, refusal),
+      v.check((format) => format === known, errorMessage),
     ),
   );
 
@@ -43,15 +43,15 @@ const payload = v.pipe(notArray, v.record(v.string(), v.union([v.null(), name, n
 const WORD = String.raw`(?:[\w.:=/@,-]+|\([\w.:=/@,-]+(?:\|[\w.:=/@,-]+)+\))`;
 const MAX_CHOICES = 4;
 /** Words and a few choices such as `(ls|list)`. They become a regular expression, which must not backtrack far. */
-const plainWords = v.pipe(
+const commandPattern = v.pipe(
   name,
   v.regex(new RegExp(`^${WORD}(?: ${WORD})*$`)),
   v.check((words) => words.split('(').length - 1 <= MAX_CHOICES),
 );
 
 const MAX_REQUESTS = 30;
-const upTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max));
-const port = upTo(65_535);
+const positiveIntUpTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max));
+const port = positiveIntUpTo(65_535);
 const url = v.pipe(name, v.regex(/^https?:\/\//), v.url());
 const cpuTime = v.pipe(
   name,
@@ -64,9 +64,9 @@ const form = <Required extends v.ObjectEntries, Optional extends v.ObjectEntries
   optional = {} as Optional,
 ) => v.strictObject({ ...required, ...v.partial(v.object(optional)).entries });
 /** Accepts any short string as a `Word`. An unknown value is no error, and never matches. */
-const word = <Word extends string>() => name as v.GenericSchema as v.GenericSchema<Word>;
-const taskState = word<TaskStateName>();
-const ofNode = { role: word<NodeView['role']>(), state: word<NodeView['state']>() };
+const unvalidatedEnum = <Word extends string>() => name as v.GenericSchema as v.GenericSchema<Word>;
+const taskState = unvalidatedEnum<TaskStateName>();
+const nodeFields = { role: unvalidatedEnum<NodeView['role']>(), state: unvalidatedEnum<NodeView['state']>() };
 
 export const stateChecks = [
   form(
@@ -78,7 +78,7 @@ export const stateChecks = [
       completed: count,
       /** A repository, or a repository and a tag. */
       image: name,
-      mode: word<ServiceView['mode']>(),
+      mode: unvalidatedEnum<ServiceView['mode']>(),
       stack: name,
       /** A published port. */
       port: count,
@@ -101,13 +101,13 @@ export const stateChecks = [
   form(
     { node: name },
     {
-      ...ofNode,
-      availability: word<NodeView['availability']>(),
+      ...nodeFields,
+      availability: unvalidatedEnum<NodeView['availability']>(),
       label: v.strictTuple([name, name]),
       reachability: name,
     },
   ),
-  form({ nodes: count }, ofNode),
+  form({ nodes: count }, nodeFields),
   form(
     { machine: name },
     {
@@ -134,7 +134,7 @@ export const stateChecks = [
       /** A host, or `nobody`. */
       votedFor: name,
       /** The Raft rule that it applied to a recent message. While messages are held, only the latest move counts. */
-      decided: word<RaftDecision['code']>(),
+      decided: unvalidatedEnum<RaftDecision['code']>(),
       /** How many managers match. */
       count,
     },
@@ -171,7 +171,7 @@ export const historyChecks = [
   /** Engine API requests that change something: `POST /services`; the path may go on. */
   form({ asked: name }, { on: name }),
   /** A command line has matched this regular expression. A space matches any whitespace. */
-  form({ typed: plainWords }, { on: name }),
+  form({ typed: commandPattern }, { on: name }),
   /** So many different containers have answered requests: `of` one service only, or across one `network` only. */
   form({ answerers: count }, { of: name, network: name }),
   /** A terminal has shown this text. */
@@ -193,7 +193,7 @@ export const trialChecks = [
   /** A GET request to this URL, from outside or `from` a task of a service. `by` is a service that it must reach. */
   form(
     { request: url },
-    { status: count, contains: name, host: name, by: name, from: name, times: upTo(MAX_REQUESTS) },
+    { status: count, contains: name, host: name, by: name, from: name, times: positiveIntUpTo(MAX_REQUESTS) },
   ),
   /** A field of the Engine API's answer at this path. */
   form(
@@ -205,7 +205,7 @@ export const trialChecks = [
   form({ failureTest: v.picklist(['survives', 'passes']) }),
   /** The application serves this many requests per second from simulated visitors. */
   form(
-    { serves: upTo(MAX_CLIENT_RATE) },
+    { serves: positiveIntUpTo(MAX_CLIENT_RATE) },
     {
       /** They are also served after any one such node has failed. */
       losing: v.literal('worker'),

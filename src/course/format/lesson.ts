@@ -6,8 +6,8 @@
 import type { Start } from '../../protocol/start.ts';
 import { type Block, plainText } from './blocks.ts';
 import type { Check } from './check.ts';
-import { type Move, moveOf } from './move.ts';
-import type { AskedDrawings, PagePart } from './page-parts.ts';
+import { type Move, parseMove } from './move.ts';
+import type { PagePart, RequestedDrawings } from './page-parts.ts';
 
 export type LessonView = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
 
@@ -92,7 +92,7 @@ export interface Step {
   /** The names of the nodes, services, tasks and networks that stand out in the picture. */
   spotlight?: readonly string[];
   /** The explanatory drawings that the step opens or highlights. */
-  draw?: AskedDrawings;
+  draw?: RequestedDrawings;
   /** Animates the path of the step's request without a click. See `request-to-follow.ts`. */
   follow?: boolean;
   /** In a scene, the lines of output that contain this text are marked beside the answer. */
@@ -131,21 +131,22 @@ export interface Prediction {
 }
 
 /** The indexes of the correct answers, in ascending order. */
-export const rightAnswers = ({ right }: Prediction): readonly number[] => (typeof right === 'number' ? [right] : right);
+export const correctAnswers = ({ right }: Prediction): readonly number[] =>
+  typeof right === 'number' ? [right] : right;
 
 /** Part of a paragraph. */
-export type Piece = { kind: 'text' | 'code'; text: string } | { kind: 'move'; move: Move };
+export type ParagraphPiece = { kind: 'text' | 'code'; text: string } | { kind: 'move'; move: Move };
 
 const pieces = /`([^`]+)`|\[([^\]]+)\]/g;
 
 /** Splits a paragraph into text, code and buttons. */
-export function piecesOf(paragraph: string): Piece[] {
-  const found: Piece[] = [];
+export function splitParagraph(paragraph: string): ParagraphPiece[] {
+  const found: ParagraphPiece[] = [];
   let at = 0;
   for (const match of paragraph.matchAll(pieces)) {
     if (match.index > at) found.push({ kind: 'text', text: paragraph.slice(at, match.index) });
     if (match[1] !== undefined) found.push({ kind: 'code', text: match[1] });
-    else found.push({ kind: 'move', move: moveOf(match[2]!) });
+    else found.push({ kind: 'move', move: parseMove(match[2]!) });
     at = match.index + match[0].length;
   }
   if (at < paragraph.length) found.push({ kind: 'text', text: paragraph.slice(at) });
@@ -156,7 +157,7 @@ export function piecesOf(paragraph: string): Piece[] {
 export function blocksOf(step: Step): readonly Block[] {
   if (step.blocks) return step.blocks;
   const blocks = step.text.flatMap((paragraph): Block[] => {
-    const pieces = piecesOf(paragraph);
+    const pieces = splitParagraph(paragraph);
     const text = pieces.filter((piece) => piece.kind !== 'move');
     const moves = pieces.flatMap((piece) => (piece.kind === 'move' ? [piece.move] : []));
     return [
@@ -178,7 +179,7 @@ export function completingStep({ steps }: Lesson): number {
 
 /** The moves that solve a step. */
 export function solutionOf(step: Step): Move[] {
-  return step.solution?.map(moveOf) ?? buttonsOf(step);
+  return step.solution?.map(parseMove) ?? buttonsOf(step);
 }
 
 /** The moves of a step's buttons, in order. */
@@ -190,6 +191,6 @@ export function buttonsOf(step: Step): Move[] {
 export function movesOf(step: Step): Move[] {
   return [
     ...buttonsOf(step),
-    ...[step.run, step.solution, step.alternative].flatMap((moves = []) => moves.map(moveOf)),
+    ...[step.run, step.solution, step.alternative].flatMap((moves = []) => moves.map(parseMove)),
   ];
 }

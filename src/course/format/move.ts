@@ -22,7 +22,7 @@ export type Move =
 export type ClientsMove = Extract<Move, { kind: 'clients' }>;
 
 /** Parses `node1: docker node ls`, `!power-off node1`, `wait 30`, `clients 2` or `visitors 2`, or else throws. */
-export function moveOf(text: string): Move {
+export function parseMove(text: string): Move {
   const seconds = /^wait (\d+(?:\.\d{1,6})?)$/.exec(text)?.[1];
   if (seconds) return { kind: 'wait', seconds: Number(seconds) };
   const [, who, rate] = /^(clients|visitors) (\d+)$/.exec(text) ?? [];
@@ -50,7 +50,7 @@ export function moveLabel(move: Move): string {
 /** Returns true if the text is an action within the limits for lesson files. */
 export function isMove(text: string): boolean {
   try {
-    const move = moveOf(text);
+    const move = parseMove(text);
     if (move.kind === 'clients') return move.perSecond <= MAX_CLIENT_RATE;
     return move.kind !== 'wait' || move.seconds <= MAX_WAIT_SECONDS;
   } catch {
@@ -64,7 +64,7 @@ export function isMove(text: string): boolean {
  * cannot know who wins an election. Without a leader, the manager with the lowest number that is on stands in for it.
  * `{{host:SERVICE}}` becomes a host that runs a task of the service.
  */
-export function withRoles(move: Move, { quorum, machines, tasks }: Snapshot): Move {
+export function resolveHostPlaceholders(move: Move, { quorum, machines, tasks }: Snapshot): Move {
   const managers = machines.filter(({ role, power }) => role === 'manager' && power).map(({ name }) => name);
   const leader = quorum?.leader ?? managers[0];
   const hostOf = (role: string): string | null | undefined => {
@@ -75,5 +75,5 @@ export function withRoles(move: Move, { quorum, machines, tasks }: Snapshot): Mo
     return tasks.find(runs)?.machine;
   };
   const placeholders = /\{\{(leader|follower|host:[\w.-]+)\}\}/g;
-  return JSON.parse(JSON.stringify(move).replace(placeholders, (mark, role) => hostOf(role) ?? mark));
+  return JSON.parse(JSON.stringify(move).replace(placeholders, (placeholder, role) => hostOf(role) ?? placeholder));
 }

@@ -64,4 +64,4 @@ export type Drawing = keyof typeof DRAWING_LAYERS;
 export const DRAWINGS = Object.keys(DRAWING_LAYERS) as Drawing[];
 
 /** Maps each drawing to its subject, such as a service or a label's key. If that is empty, the view chooses one. */
-export type AskedDrawings = Partial<Record<Drawing, string>>;
+export type RequestedDrawings = Partial<Record<Drawing, string>>;

@@ -8,47 +8,50 @@ import { stateVerdict } from './state-checks.ts';
 /** `commands` are those that were run since the step began. */
 export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly string[]): Goal[] {
   return [
-    ...before.services.filter(({ name }) => !now.services.some((service) => service.name === name)).map(goneService),
-    ...now.services.flatMap((service) => ofService(service, before)),
-    ...ofSwarm(before, now),
-    ...ofRaft(before, now),
-    ...now.nodes.flatMap((node) => ofNode(node, before)),
-    ...ofMachines(before, now),
+    ...before.services
+      .filter(({ name }) => !now.services.some((service) => service.name === name))
+      .map(removedServiceGoal),
+    ...now.services.flatMap((service) => serviceGoals(service, before)),
+    ...swarmGoals(before, now),
+    ...raftGoals(before, now),
+    ...now.nodes.flatMap((node) => nodeGoals(node, before)),
+    ...machineGoals(before, now),
     ...readOnlyGoals(commands),
   ];
 }
 
-function goneService({ name }: ServiceView): Goal {
+function removedServiceGoal({ name }: ServiceView): Goal {
   return { say: t`The ${name} service is gone`, check: { service: name, desired: 0 } };
 }
 
-function ofService(service: ServiceView, before: Snapshot): Goal[] {
+function serviceGoals(service: ServiceView, before: Snapshot): Goal[] {
   const { name, desired, running, image } = service;
-  const was = before.services.find((other) => other.name === name);
+  const previous = before.services.find((other) => other.name === name);
   const goals: Goal[] = [];
-  if (was?.desired !== desired || was.running !== running)
+  if (previous?.desired !== desired || previous.running !== running)
     goals.push(
       running === desired
         ? { say: t`Running ${name} tasks: ${running}`, check: { service: name, desired, running } }
         : { say: t`Desired replicas of ${name}: ${desired}`, check: { service: name, desired } },
     );
-  if (was && was.image !== image)
+  if (previous && previous.image !== image)
     goals.push({ say: t`${name} uses the image ${image}`, check: { service: name, image } });
   // A count that held before is not a goal: the tasks have only moved or been replaced.
   return goals.filter(({ check }) => !stateVerdict(check as Parameters<typeof stateVerdict>[0], before).holds);
 }
 
-function ofSwarm(before: Snapshot, now: Snapshot): Goal[] {
+function swarmGoals(before: Snapshot, now: Snapshot): Goal[] {
   const goals: Goal[] = [];
-  const led = before.quorum?.leader ?? null;
-  const leads = now.quorum?.leader ?? null;
-  if (leads === null && led !== null) goals.push({ say: t`The swarm has no leader`, check: { leader: 'nobody' } });
-  else if (led === null && leads !== null)
+  const oldLeader = before.quorum?.leader ?? null;
+  const newLeader = now.quorum?.leader ?? null;
+  if (newLeader === null && oldLeader !== null)
+    goals.push({ say: t`The swarm has no leader`, check: { leader: 'nobody' } });
+  else if (oldLeader === null && newLeader !== null)
     goals.push({ say: t`The swarm has a leader`, check: { leader: 'somebody' } });
-  else if (led !== null && leads !== led)
+  else if (oldLeader !== null && newLeader !== oldLeader)
     goals.push({
-      say: t`A manager other than ${led} is the leader`,
-      check: { all: [{ leader: 'somebody' }, { not: { leader: led } }] },
+      say: t`A manager other than ${oldLeader} is the leader`,
+      check: { all: [{ leader: 'somebody' }, { not: { leader: oldLeader } }] },
     });
   const managers = now.quorum?.members.length ?? 0;
   if (managers !== (before.quorum?.members.length ?? 0))
@@ -59,7 +62,7 @@ function ofSwarm(before: Snapshot, now: Snapshot): Goal[] {
 }
 
 /** Proposes roles and log entries, but only while messages are held, since only then does the learner decide them. */
-function ofRaft(before: Snapshot, now: Snapshot): Goal[] {
+function raftGoals(before: Snapshot, now: Snapshot): Goal[] {
   if (!now.raftHold) return [];
   const goals = now.machines.flatMap(({ name, raft }): { say: string; check: StateCheck }[] => {
     if (!raft) return [];
@@ -81,44 +84,44 @@ function ofRaft(before: Snapshot, now: Snapshot): Goal[] {
 
 const availabilities = { active: 'Active', pause: 'Pause', drain: 'Drain' } as const;
 
-function ofNode(node: NodeView, before: Snapshot): Goal[] {
+function nodeGoals(node: NodeView, before: Snapshot): Goal[] {
   const { machine, state, availability, role, labels } = node;
-  const was = before.nodes.find((other) => other.machine === machine);
-  if (!was) return [];
+  const previous = before.nodes.find((other) => other.machine === machine);
+  if (!previous) return [];
   const goals: Goal[] = [];
-  if (was.state !== state && (state === 'down' || state === 'ready'))
+  if (previous.state !== state && (state === 'down' || state === 'ready'))
     goals.push({
       say: state === 'down' ? t`${machine} is Down` : t`${machine} is Ready`,
       check: { node: machine, state },
     });
-  if (was.availability !== availability)
+  if (previous.availability !== availability)
     goals.push({
       say: t`${machine} is set to ${availabilities[availability]}`,
       check: { node: machine, availability },
     });
-  if (was.role !== role)
+  if (previous.role !== role)
     goals.push({
       say: role === 'manager' ? t`${machine} is a manager` : t`${machine} is a worker`,
       check: { node: machine, role },
     });
   for (const [key, value] of Object.entries(labels))
-    if (was.labels[key] !== value)
+    if (previous.labels[key] !== value)
       goals.push({ say: t`${machine} has the label ${key}=${value}`, check: { node: machine, label: [key, value] } });
   return goals;
 }
 
-function ofMachines(before: Snapshot, now: Snapshot): Goal[] {
+function machineGoals(before: Snapshot, now: Snapshot): Goal[] {
   return now.machines.flatMap((machine): Goal[] => {
     const { name, power, cable } = machine;
-    const was = before.machines.find((other) => other.name === name);
-    if (!was) return [];
+    const previous = before.machines.find((other) => other.name === name);
+    if (!previous) return [];
     const goals: Goal[] = [];
-    if (was.power !== power)
+    if (previous.power !== power)
       goals.push({
         say: power ? t`${name} is powered on` : t`${name} is powered off`,
         check: { machine: name, power },
       });
-    if (was.cable !== cable)
+    if (previous.cable !== cable)
       goals.push({
         say: cable ? t`${name} is connected` : t`${name} is disconnected`,
         check: { machine: name, cable },

@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { knownCopies, logOf, versionsAt } from '../../docker/raft-logs.ts';
 import type { MachineView, RaftLogView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
-import { fits, type LogCheck } from '../format/check.ts';
+import { type LogCheck, matchesCount } from '../format/check.ts';
 
 interface Member {
   machine: MachineView;
@@ -17,24 +17,24 @@ export function logVerdict(check: LogCheck, snapshot: Snapshot): Verdict {
   const deciding = verdicts.find(({ holds }) => holds === (check.log === 'any'));
   if (deciding) return deciding;
   // The host that has the entry explains more than one that never saw it.
-  const holder = hosts.findIndex((host) => findEntry(check, memberOf(host, snapshot)?.log));
-  return verdicts[Math.max(0, holder)] ?? { holds: false, saw: t`No manager is running.` };
+  const holderIndex = hosts.findIndex((host) => findEntry(check, memberOf(host, snapshot)?.log));
+  return verdicts[Math.max(0, holderIndex)] ?? { holds: false, saw: t`No manager is running.` };
 }
 
 function hostVerdict(check: LogCheck, host: string, snapshot: Snapshot): Verdict {
   const member = memberOf(host, snapshot);
   if (!member) return { holds: false, saw: t`${host} has no Raft log.` };
   const leader = memberOf(snapshot.quorum?.leader, snapshot);
-  const mayBeLost = check.is === undefined && check.copies !== undefined && fits(check.copies, 0);
+  const mayBeLost = check.is === undefined && check.copies !== undefined && matchesCount(check.copies, 0);
   const verdicts = [
     check.entry !== undefined && !mayBeLost && entryVerdict(check, member, leader, snapshot),
     check.copies !== undefined && copiesVerdict(check, member, snapshot),
     check.acknowledged !== undefined && acknowledgedVerdict(check, member),
     check.behind !== undefined && behindVerdict(member, check.behind, snapshot),
-    check.lacks !== undefined && lacksVerdict(check, member, leader),
+    check.lacks !== undefined && lagVerdict(check, member, leader),
     check.synced !== undefined && syncedVerdict(check.synced, member, leader),
   ].filter((verdict) => verdict !== false);
-  return verdicts.find(({ holds }) => !holds) ?? verdicts.at(-1) ?? { holds: true, saw: endText(member) };
+  return verdicts.find(({ holds }) => !holds) ?? verdicts.at(-1) ?? { holds: true, saw: logEndText(member) };
 }
 
 function memberOf(host: string | null | undefined, { machines }: Snapshot): Member | null {
@@ -49,7 +49,7 @@ const findEntry = ({ entry }: LogCheck, log: RaftLogView | undefined): RaftLogVi
 /** Returns the term of the last entry. A log that is only a snapshot gets 0, and so counts as the oldest. */
 const lastTerm = ({ entries }: RaftLogView): number => entries.at(-1)?.term ?? 0;
 
-function endText({ machine: { name }, log }: Member): string {
+function logEndText({ machine: { name }, log }: Member): string {
   const [index, term] = [log.lastIndex, lastTerm(log)];
   return t`The log of ${name} ends at index ${index}, term ${term}.`;
 }
@@ -76,12 +76,14 @@ function entryVerdict(check: LogCheck, { machine, log }: Member, leader: Member 
 
 /** Counts the logs with the same index and term as the member's `entry`, or as its last one. Labels are not unique. */
 function copiesVerdict(check: LogCheck, { log }: Member, { machines }: Snapshot): Verdict {
-  const own = check.entry === undefined ? log.entries.at(-1) : findEntry(check, log);
+  const memberEntry = check.entry === undefined ? log.entries.at(-1) : findEntry(check, log);
   const count = machines
     .flatMap((machine) => logOf(machine) ?? [])
-    .filter((other) => (own ? versionsAt([other], own.index)[0]?.term === own.term : findEntry(check, other))).length;
+    .filter((other) =>
+      memberEntry ? versionsAt([other], memberEntry.index)[0]?.term === memberEntry.term : findEntry(check, other),
+    ).length;
   const saw = plural(count, { one: 'That entry is in # log.', other: 'That entry is in # logs.' });
-  return { holds: fits(check.copies, count), saw };
+  return { holds: matchesCount(check.copies, count), saw };
 }
 
 /** A leader knows only of its own copy and of those that followers have acknowledged in its term. */
@@ -91,7 +93,7 @@ function acknowledgedVerdict(check: LogCheck, { machine: { name, raft }, log }: 
   if (index === undefined) return { holds: false, saw: t`That entry is not among the newest in the log of ${name}.` };
   const copies = knownCopies(raft, index);
   const saw = plural(copies, { one: `${name} knows of # copy.`, other: `${name} knows of # copies.` });
-  return { holds: fits(check.acknowledged, copies), saw };
+  return { holds: matchesCount(check.acknowledged, copies), saw };
 }
 
 /** Raft 5.4.1: the later last term is more up to date, and then the longer log. */
@@ -99,14 +101,14 @@ function behindVerdict(member: Member, host: string, snapshot: Snapshot): Verdic
   const other = memberOf(host, snapshot);
   if (!other) return { holds: false, saw: t`${host} has no Raft log.` };
   const lead = lastTerm(other.log) - lastTerm(member.log) || other.log.lastIndex - member.log.lastIndex;
-  return { holds: lead > 0, saw: `${endText(member)} ${endText(other)}` };
+  return { holds: lead > 0, saw: `${logEndText(member)} ${logEndText(other)}` };
 }
 
-function lacksVerdict({ lacks }: LogCheck, { machine: { name }, log }: Member, leader: Member | null): Verdict {
+function lagVerdict({ lacks }: LogCheck, { machine: { name }, log }: Member, leader: Member | null): Verdict {
   if (!leader) return { holds: false, saw: t`There is no leader.` };
   const count = Math.max(0, leader.log.lastIndex - log.lastIndex);
   const saw = plural(count, { one: `${name} lacks # entry.`, other: `${name} lacks # entries.` });
-  return { holds: fits(lacks, count), saw };
+  return { holds: matchesCount(lacks, count), saw };
 }
 
 function syncedVerdict(isWanted: boolean, member: Member, leader: Member | null): Verdict {
@@ -117,5 +119,5 @@ function syncedVerdict(isWanted: boolean, member: Member, leader: Member | null)
   if (raft.leaderMachine !== leader.machine.name) return verdict(false, t`${name} does not follow the leader.`);
   return raft.lastIndex === leader.log.lastIndex && versionsAt([raft, leader.log], raft.lastIndex).length <= 1
     ? verdict(true, t`${name} has the leader's log.`)
-    : verdict(false, `${endText(member)} ${endText(leader)}`);
+    : verdict(false, `${logEndText(member)} ${logEndText(leader)}`);
 }

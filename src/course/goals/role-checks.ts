@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
 import type { RaftView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
-import { fits, type RoleCheck } from '../format/check.ts';
+import { matchesCount, type RoleCheck } from '../format/check.ts';
 
 export function roleVerdict(check: RoleCheck, { machines, raftHold }: Snapshot): Verdict {
   const name = check.raft;
@@ -11,19 +11,19 @@ export function roleVerdict(check: RoleCheck, { machines, raftHold }: Snapshot):
   const managers = machines.filter((one) => (isGroup ? one.raft || one.storedLog : one.name === name));
   const matching = managers.filter(({ raft }) => raft && matches(check, raft, raftHold?.movedAt ?? 0));
   const wanted = check.count ?? { min: name === 'all' ? Math.max(1, managers.length) : 1 };
-  const holds = fits(wanted, matching.length);
+  const holds = matchesCount(wanted, matching.length);
   if (managers.length === 0)
     return { holds, saw: isGroup ? t`No manager is running.` : t`There is no host named ${name}.` };
   if (check.decided !== undefined) return { holds, saw: '' };
-  const odd = name === 'any' ? undefined : managers.find((one) => !matching.includes(one));
-  const shown = odd ? [odd] : matching.length > 0 ? matching : managers;
+  const firstMismatch = name === 'any' ? undefined : managers.find((one) => !matching.includes(one));
+  const shown = firstMismatch ? [firstMismatch] : matching.length > 0 ? matching : managers;
   return { holds, saw: shown.map((one) => stateText(check, one.name, one.raft)).join(' ') };
 }
 
 function matches({ role, term, votedFor, decided }: RoleCheck, raft: RaftView, since: Micros): boolean {
   return (
     (role === undefined || role === raft.role) &&
-    fits(term, raft.term) &&
+    matchesCount(term, raft.term) &&
     (votedFor === undefined || votedFor === (raft.votedFor ?? 'nobody')) &&
     (decided === undefined ||
       (raft.arrivals ?? []).some(({ at, decision }) => at >= since && decision.code === decided))

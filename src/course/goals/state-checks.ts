@@ -1,20 +1,20 @@
 /** Evaluates the checks that need only one snapshot. A verdict's `saw` describes the actual state to the learner. */
 
 import { plural, t } from '@lingui/core/macro';
-import { listOf } from '../../diagnosis/words/wording.ts';
+import { shortList } from '../../diagnosis/words/wording.ts';
 import { withoutDigest } from '../../docker/image-reference.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { TaskLoad } from '../../protocol/task-load.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
-import { fits, type LogCheck, type RoleCheck, type StateCheck } from '../format/check.ts';
+import { type LogCheck, matchesCount, type RoleCheck, type StateCheck } from '../format/check.ts';
 import { logVerdict } from './raft-checks.ts';
 import { roleVerdict } from './role-checks.ts';
 
-type With<Field extends string> = Extract<StateCheck, Record<Field, unknown>>;
+type CheckWith<Field extends string> = Extract<StateCheck, Record<Field, unknown>>;
 
 /** The result for one field of a check: whether it holds, and a description. False if the check lacks the field. */
-type Aspect = false | readonly [holds: boolean, saw: () => string];
+type FieldResult = false | readonly [holds: boolean, saw: () => string];
 
 /** These checks read the managers' store. */
 const STORE_CHECKS = ['service', 'tasks', 'queued', 'spread', 'node', 'nodes', 'managers'];
@@ -26,9 +26,9 @@ export const isStoreVisible = ({ nodes, machines }: Snapshot): boolean =>
 export function stateVerdict(check: StateCheck, snapshot: Snapshot): Verdict {
   if ('log' in check) return logVerdict(check, snapshot);
   if ('raft' in check) return roleVerdict(check, snapshot);
-  const aspects = aspectsOf(check, snapshot).filter((aspect) => aspect !== false);
+  const results = fieldResultsOf(check, snapshot).filter((result) => result !== false);
   // If all hold, the last is the most specific, which is what a `not` around the check objects to.
-  const [holds, saw] = aspects.find(([isMet]) => !isMet) ?? aspects.at(-1)!;
+  const [holds, saw] = results.find(([isMet]) => !isMet) ?? results.at(-1)!;
   const isUnlisted = !snapshot.quorum && ['node', 'nodes', 'managers'].some((field) => field in check);
   const isUnknown = STORE_CHECKS.some((field) => field in check) && !isStoreVisible(snapshot);
   return { holds, saw: isUnlisted ? t`No manager is running.` : saw(), ...(isUnknown && { isUnknown }) };
@@ -41,17 +41,18 @@ function leaderText(leader: string | null, snapshot: Snapshot): string {
     : t`${leader} is the leader.`;
 }
 
-function aspectsOf(check: Exclude<StateCheck, LogCheck | RoleCheck>, snapshot: Snapshot): Aspect[] {
-  if ('service' in check) return serviceAspects(check, snapshot);
-  if ('tasks' in check) return [[fits(check.count, tasksOf(check, snapshot).length), () => tasksText(check, snapshot)]];
-  if ('queued' in check) return [queueAspect(check, snapshot)];
+function fieldResultsOf(check: Exclude<StateCheck, LogCheck | RoleCheck>, snapshot: Snapshot): FieldResult[] {
+  if ('service' in check) return serviceResults(check, snapshot);
+  if ('tasks' in check)
+    return [[matchesCount(check.count, tasksOf(check, snapshot).length), () => tasksText(check, snapshot)]];
+  if ('queued' in check) return [queueResult(check, snapshot)];
   if ('spread' in check) {
     const machines = new Set(runningTasks(check.spread, snapshot).map(({ machine }) => machine));
-    return [[fits(check.machines, machines.size), () => placesText(check.spread, snapshot)]];
+    return [[matchesCount(check.machines, machines.size), () => placementText(check.spread, snapshot)]];
   }
-  if ('node' in check) return nodeAspects(check, snapshot);
-  if ('nodes' in check) return [nodeCount(check, snapshot)];
-  if ('machine' in check) return machineAspects(check, snapshot);
+  if ('node' in check) return nodeResults(check, snapshot);
+  if ('nodes' in check) return [nodeCountResult(check, snapshot)];
+  if ('machine' in check) return machineResults(check, snapshot);
   if ('leader' in check) {
     const leader = snapshot.quorum?.leader ?? null;
     const holds = check.leader === 'somebody' ? leader !== null : check.leader === (leader ?? 'nobody');
@@ -60,20 +61,20 @@ function aspectsOf(check: Exclude<StateCheck, LogCheck | RoleCheck>, snapshot: S
   if ('managers' in check) {
     const count = snapshot.quorum?.members.length ?? 0;
     const saw = (): string => plural(count, { one: 'The swarm has # manager.', other: 'The swarm has # managers.' });
-    return [[fits(check.managers, count), saw]];
+    return [[matchesCount(check.managers, count), saw]];
   }
-  return 'volume' in check ? volumeAspects(check, snapshot) : [overlayAspect(check, snapshot)];
+  return 'volume' in check ? volumeResults(check, snapshot) : [overlayResult(check, snapshot)];
 }
 
-const fitsWord = (wanted: string | undefined, is: string): boolean => wanted === undefined || wanted === is;
-const isWanted = ({ desiredState }: TaskView): boolean => desiredState === 'running' || desiredState === 'ready';
+const matchesIfGiven = (wanted: string | undefined, is: string): boolean => wanted === undefined || wanted === is;
+const shouldRun = ({ desiredState }: TaskView): boolean => desiredState === 'running' || desiredState === 'ready';
 const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
 const runningTasks = (service: string, { tasks }: Snapshot): TaskView[] =>
-  tasks.filter((task) => task.serviceName === service && task.state === 'running' && isWanted(task));
+  tasks.filter((task) => task.serviceName === service && task.state === 'running' && shouldRun(task));
 
 /** Matches an image: `nginx` stands for all its tags, and `nginx:1.26` also for `1.26.2` and `1.26-alpine`. */
-function isImage(wanted: string, image: string): boolean {
+function matchesImage(wanted: string, image: string): boolean {
   if (!image.startsWith(wanted)) return false;
   const boundary = /:[^/]+$/.test(wanted) ? /^($|[-.@])/ : /^($|[:@/])/;
   return /(^|[:/])$/.test(wanted) || boundary.test(image.slice(wanted.length));
@@ -84,13 +85,13 @@ export function missingServiceText(name: string, { quorum }: Snapshot): string {
   return quorum ? t`There is no service named ${name}.` : t`No manager is running.`;
 }
 
-function serviceAspects(check: With<'service'>, snapshot: Snapshot): Aspect[] {
+function serviceResults(check: CheckWith<'service'>, snapshot: Snapshot): FieldResult[] {
   const name = check.service;
   const service = snapshot.services.find((one) => one.name === name);
   if (!service) return [[check.desired === 0 && check.running === undefined, () => missingServiceText(name, snapshot)]];
   const { running, desired, mode, stack, completed = 0 } = service;
   const [image, wanted, update] = [withoutDigest(service.image), check.image, service.updateStatus?.state];
-  const hasImage = wanted !== undefined && isImage(wanted, service.image);
+  const hasImage = wanted !== undefined && matchesImage(wanted, service.image);
   const replicas = (): string => t`The managers count ${running} of ${desired} tasks of ${name} as running.`;
   return [
     [true, () => t`The service ${name} exists.`],
@@ -103,13 +104,13 @@ function serviceAspects(check: With<'service'>, snapshot: Snapshot): Aspect[] {
       () => (hasImage ? t`The image of ${name} is ${image}.` : t`The image of ${name} is ${image}, not ${wanted}.`),
     ],
     check.mode !== undefined && [check.mode === mode, () => t`The mode of ${name} is ${mode}.`],
-    portAspect(check, service),
-    networkAspect(check, service, snapshot),
-    mountAspect(check, service),
-    check.desired !== undefined && [fits(check.desired, desired), replicas],
-    check.running !== undefined && [fits(check.running, running), replicas],
+    portResult(check, service),
+    networkResult(check, service, snapshot),
+    mountResult(check, service),
+    check.desired !== undefined && [matchesCount(check.desired, desired), replicas],
+    check.running !== undefined && [matchesCount(check.running, running), replicas],
     check.completed !== undefined && [
-      fits(check.completed, completed),
+      matchesCount(check.completed, completed),
       () => t`${name} has completed ${completed} of ${desired} tasks.`,
     ],
     check.update !== undefined && [
@@ -119,76 +120,82 @@ function serviceAspects(check: With<'service'>, snapshot: Snapshot): Aspect[] {
   ];
 }
 
-function portAspect({ port }: With<'service'>, { name, ports }: ServiceView): Aspect {
+function portResult({ port }: CheckWith<'service'>, { name, ports }: ServiceView): FieldResult {
   if (port === undefined) return false;
   const saw = (): string => {
-    const list = listOf(ports.map(({ published, target }) => `${published}:${target}`));
+    const list = shortList(ports.map(({ published, target }) => `${published}:${target}`));
     return ports.length > 0 ? t`${name} publishes ${list}.` : t`${name} publishes no port.`;
   };
   // A port that the node chooses is published too, although the service does not know its number.
-  return [ports.some(({ published }) => fits(port, published || Number.MAX_SAFE_INTEGER)), saw];
+  return [ports.some(({ published }) => matchesCount(port, published || Number.MAX_SAFE_INTEGER)), saw];
 }
 
-function networkAspect({ network }: With<'service'>, service: ServiceView, { networks = [] }: Snapshot): Aspect {
+function networkResult(
+  { network }: CheckWith<'service'>,
+  service: ServiceView,
+  { networks = [] }: Snapshot,
+): FieldResult {
   if (network === undefined) return false;
   const names = networks.filter(({ id }) => service.networks?.some((one) => one.id === id)).map(({ name }) => name);
   const saw = (): string => {
-    const [name, list] = [service.name, listOf(names)];
+    const [name, list] = [service.name, shortList(names)];
     return names.length > 0 ? t`${name} is attached to ${list}.` : t`${name} is attached to no network of its own.`;
   };
   return [names.includes(network), saw];
 }
 
-function mountAspect({ mount, target }: With<'service'>, { name, mounts = [] }: ServiceView): Aspect {
+function mountResult({ mount, target }: CheckWith<'service'>, { name, mounts = [] }: ServiceView): FieldResult {
   if (mount === undefined && target === undefined) return false;
   const saw = (): string => {
-    const list = listOf(mounts.map((one) => (one.source ? `${one.source}:${one.target}` : one.target)));
+    const list = shortList(mounts.map((one) => (one.source ? `${one.source}:${one.target}` : one.target)));
     return mounts.length > 0 ? t`${name} mounts ${list}.` : t`${name} mounts nothing.`;
   };
   const folder = (path: string): string => path.replace(/(.)\/+$/, '$1');
-  return [mounts.some((one) => fitsWord(mount, one.source) && fitsWord(target, folder(one.target))), saw];
+  return [mounts.some((one) => matchesIfGiven(mount, one.source) && matchesIfGiven(target, folder(one.target))), saw];
 }
 
-function tasksOf(check: With<'tasks'>, { tasks }: Snapshot): TaskView[] {
+function tasksOf(check: CheckWith<'tasks'>, { tasks }: Snapshot): TaskView[] {
   return tasks.filter(
     (task) =>
       task.serviceName === check.tasks &&
       (check.on === undefined || task.machine === check.on) &&
-      fitsWord(check.state, task.state) &&
-      (check.desired === undefined ? isWanted(task) || check.err !== undefined : task.desiredState === check.desired) &&
+      matchesIfGiven(check.state, task.state) &&
+      (check.desired === undefined
+        ? shouldRun(task) || check.err !== undefined
+        : task.desiredState === check.desired) &&
       (check.err === undefined || task.err.includes(check.err)) &&
       (check.image === undefined || task.image.includes(check.image)),
   );
 }
 
-function tasksText(check: With<'tasks'>, snapshot: Snapshot): string {
+function tasksText(check: CheckWith<'tasks'>, snapshot: Snapshot): string {
   const name = check.tasks;
   if (check.err !== undefined || (check.desired ?? 'running') !== 'running') return '';
   const images = new Set(runningTasks(name, snapshot).map(({ image }) => withoutDigest(image)));
-  const list = listOf([...images]);
+  const list = shortList([...images]);
   return check.image !== undefined && images.size > 0
     ? t`The tasks of ${name} run ${list}.`
-    : placesText(name, snapshot);
+    : placementText(name, snapshot);
 }
 
 /** Says where the tasks of a service run, as the managers see it. */
-function placesText(name: string, snapshot: Snapshot): string {
+function placementText(name: string, snapshot: Snapshot): string {
   if (!snapshot.services.some((service) => service.name === name)) return missingServiceText(name, snapshot);
   const machines = runningTasks(name, snapshot).flatMap(({ machine }) => machine ?? []);
   if (machines.length === 0) return t`No task of ${name} is running.`;
-  const list = listOf(
+  const list = shortList(
     [...new Set(machines)].sort().map((machine) => `${machine} (${machines.filter((one) => one === machine).length})`),
   );
   return t`The managers list running tasks of ${name} on ${list}.`;
 }
 
-function nodeAspects(check: With<'node'>, { nodes }: Snapshot): Aspect[] {
+function nodeResults(check: CheckWith<'node'>, { nodes }: Snapshot): FieldResult[] {
   const name = check.node;
   // A host that has left and joined again has two nodes.
   const candidates = nodes
     .filter(({ machine }) => machine === name)
     .sort((a, b) => Number(a.state === 'down') - Number(b.state === 'down'))
-    .map(({ role, state, availability, labels, manager }): Aspect[] => {
+    .map(({ role, state, availability, labels, manager }): FieldResult[] => {
       const [key = '', wanted] = check.label ?? [];
       const value = Object.hasOwn(labels, key) ? labels[key] : undefined;
       const [status, setting] = [capitalized(state), capitalized(availability)];
@@ -212,7 +219,7 @@ function nodeAspects(check: With<'node'>, { nodes }: Snapshot): Aspect[] {
         ],
       ];
     });
-  const match = candidates.find((aspects) => aspects.every((aspect) => aspect === false || aspect[0]));
+  const match = candidates.find((results) => results.every((result) => result === false || result[0]));
   return match ?? candidates[0] ?? [[false, () => t`${name} is not listed as a node of the swarm.`]];
 }
 
@@ -222,20 +229,20 @@ function nodeTotalText(role: string | undefined, all: number): string {
   return plural(all, { one: 'The swarm has # worker.', other: 'The swarm has # workers.' });
 }
 
-function nodeCount({ nodes: wanted, role, state }: With<'nodes'>, { nodes }: Snapshot): Aspect {
+function nodeCountResult({ nodes: wanted, role, state }: CheckWith<'nodes'>, { nodes }: Snapshot): FieldResult {
   // A node that is changing its role has neither.
-  const listed = nodes.filter((node) => fitsWord(role, node.role) && (role === undefined || !node.becomes));
-  const [all, count] = [listed.length, listed.filter((node) => fitsWord(state, node.state)).length];
+  const listed = nodes.filter((node) => matchesIfGiven(role, node.role) && (role === undefined || !node.becomes));
+  const [all, count] = [listed.length, listed.filter((node) => matchesIfGiven(state, node.state)).length];
   const saw = (): string => {
     const total = nodeTotalText(role, all);
     if (state === undefined || all === 0) return total;
     const status = capitalized(state);
     return `${total} ${t`With the status ${status}: ${count}.`}`;
   };
-  return [fits(wanted, count), saw];
+  return [matchesCount(wanted, count), saw];
 }
 
-function machineAspects(check: With<'machine'>, { machines }: Snapshot): Aspect[] {
+function machineResults(check: CheckWith<'machine'>, { machines }: Snapshot): FieldResult[] {
   const { machine: name, container } = check;
   const machine = machines.find((one) => one.name === name);
   if (!machine) return [[false, () => t`There is no host named ${name}.`]];
@@ -258,7 +265,7 @@ function machineAspects(check: With<'machine'>, { machines }: Snapshot): Aspect[
       closedPorts.length === 0,
       () => (closedPorts.length > 0 ? t`A port is closed on ${name}.` : t`No port is closed on ${name}.`),
     ],
-    check.mtu !== undefined && [fits(check.mtu, mtu), () => t`The MTU of ${name} is ${mtu}.`],
+    check.mtu !== undefined && [matchesCount(check.mtu, mtu), () => t`The MTU of ${name} is ${mtu}.`],
     container !== undefined && [
       runs,
       () => (runs ? t`A container ${container} runs on ${name}.` : t`No container ${container} runs on ${name}.`),
@@ -266,9 +273,9 @@ function machineAspects(check: With<'machine'>, { machines }: Snapshot): Aspect[
   ];
 }
 
-function volumeAspects({ volume, on, empty }: With<'volume'>, { machines }: Snapshot): Aspect[] {
+function volumeResults({ volume, on, empty }: CheckWith<'volume'>, { machines }: Snapshot): FieldResult[] {
   const found = machines
-    .filter(({ name }) => fitsWord(on, name))
+    .filter(({ name }) => matchesIfGiven(on, name))
     .flatMap(({ name: host, volumes = [] }) => volumes.flatMap((one) => (one.name === volume ? { ...one, host } : [])));
   const match = found.find((one) => one.empty === (empty ?? one.empty));
   const shown = match ?? found[0];
@@ -279,7 +286,7 @@ function volumeAspects({ volume, on, empty }: With<'volume'>, { machines }: Snap
   return [[match !== undefined, saw]];
 }
 
-function overlayAspect({ overlay, machines, encrypted }: With<'overlay'>, { network }: Snapshot): Aspect {
+function overlayResult({ overlay, machines, encrypted }: CheckWith<'overlay'>, { network }: Snapshot): FieldResult {
   const named = network?.overlays.filter(({ name }) => name === overlay) ?? [];
   const count = named.filter((one) => one.encrypted === (encrypted ?? one.encrypted)).length;
   const saw = (): string => {
@@ -290,7 +297,7 @@ function overlayAspect({ overlay, machines, encrypted }: With<'overlay'>, { netw
       other: `The network ${overlay} is present on # nodes.`,
     });
   };
-  return [fits(machines, count), saw];
+  return [matchesCount(machines, count), saw];
 }
 
 export function taskLoadsOf(name: string, { services, taskLoads = [] }: Snapshot): TaskLoad[] {
@@ -298,11 +305,11 @@ export function taskLoadsOf(name: string, { services, taskLoads = [] }: Snapshot
   return taskLoads.filter(({ service }) => service === id);
 }
 
-function queueAspect(check: With<'queued'>, snapshot: Snapshot): Aspect {
+function queueResult(check: CheckWith<'queued'>, snapshot: Snapshot): FieldResult {
   const { queued: name } = check;
   if (!snapshot.services.some((service) => service.name === name))
     return [false, () => missingServiceText(name, snapshot)];
   const count = taskLoadsOf(name, snapshot).reduce((sum, { waiting }) => sum + waiting, 0);
   const saw = (): string => plural(count, { one: `# request waits at ${name}.`, other: `# requests wait at ${name}.` });
-  return [fits(check.count, count), saw];
+  return [matchesCount(check.count, count), saw];
 }

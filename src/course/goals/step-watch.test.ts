@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { type Check, isInvariant } from '../format/check.ts';
-import { piecesOf, solutionOf } from '../format/lesson.ts';
+import { solutionOf, splitParagraph } from '../format/lesson.ts';
 import { StepWatch } from './step-watch.ts';
 
 const task = (id: string, machine: string, state: TaskView['state'] = 'running', change: Partial<TaskView> = {}) =>
@@ -278,7 +278,7 @@ describe('network checks', () => {
 describe('the text', () => {
   it('consists of words, code and buttons, which are the default solution', () => {
     const text = ['Type `this`: [node1: docker node ls] or [!port-close node2 4789/udp], then [wait 30]'];
-    expect(piecesOf(text[0]!).map((piece) => ('move' in piece ? piece.move.kind : piece.text))).toEqual([
+    expect(splitParagraph(text[0]!).map((piece) => ('move' in piece ? piece.move.kind : piece.text))).toEqual([
       'Type ',
       'this',
       ': ',
@@ -290,7 +290,7 @@ describe('the text', () => {
     ]);
     expect(solutionOf({ title: '', text })).toHaveLength(3);
     expect(solutionOf({ title: '', text, solution: ['wait 1'] })).toEqual([{ kind: 'wait', seconds: 1 }]);
-    expect(() => piecesOf('[nonsense]')).toThrow('not an action');
+    expect(() => splitParagraph('[nonsense]')).toThrow('not an action');
   });
 });
 

@@ -9,17 +9,23 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import {
   type Check,
-  fits,
   type HistoryCheck,
-  isLasting,
   isTrial,
+  matchesCount,
   operandsOf,
   type StateCheck,
+  staysTrueOnceMet,
   type TimeCheck,
   type TrialCheck,
 } from '../format/check.ts';
 import { type Hint, movesOf, type Step } from '../format/lesson.ts';
-import { type Foul, forbidsRaftMoves, foulOf, foulText, isRaftMoveEvent } from '../format/puzzle-rules.ts';
+import {
+  forbidsRaftMoves,
+  isRaftMoveEvent,
+  type RuleViolation,
+  violationOf,
+  violationText,
+} from '../format/puzzle-rules.ts';
 import { PrintedWatch } from './printed/printed-watch.ts';
 import { stateVerdict } from './state-checks.ts';
 import { StepRequests } from './step-requests.ts';
@@ -40,13 +46,13 @@ export interface StepState {
   hasActed?: boolean;
   /** The number of moves so far, in a puzzle. */
   moves?: number;
-  foul?: Foul | null;
+  foul?: RuleViolation | null;
   done: boolean;
   hint: string | null;
 }
 
 /** The history of a step from before this watch was created, for example before a reload. */
-interface Earlier {
+interface StepHistory {
   start: Snapshot;
   events: readonly TraceEvent[];
   /** The `sighted` flags of the previous watch. */
@@ -54,14 +60,14 @@ interface Earlier {
 }
 
 /** Null means unknown, and so does its negation: a trial has yet to run, or a hint's check cannot be answered. */
-type Outcome = TrialVerdict | null;
+type CheckResult = TrialVerdict | null;
 
-const silent = (holds: boolean): Verdict => ({ holds, saw: '' });
+const verdictWithoutNote = (holds: boolean): Verdict => ({ holds, saw: '' });
 
-const withParts = (check: Check): Check[] => [check, ...operandsOf(check).flatMap(withParts)];
+const withNestedChecks = (check: Check): Check[] => [check, ...operandsOf(check).flatMap(withNestedChecks)];
 
 /** The state of one check that spans time. */
-type Memory =
+type CheckState =
   | { kind: 'events'; count: number; seen: Set<string>; flows: Set<number> }
   | { kind: 'available'; running: Set<string>; broken: boolean }
   | { kind: 'printed'; watch: PrintedWatch }
@@ -71,34 +77,34 @@ type Memory =
 
 export class StepWatch {
   readonly #step: Step;
-  readonly #memories = new Map<Check, Memory>();
+  readonly #checkStates = new Map<Check, CheckState>();
   /** The checks of the hints, with all their parts. */
-  readonly #ofHints: ReadonlySet<Check>;
+  readonly #hintChecks: ReadonlySet<Check>;
   /** The step began after this event. */
   readonly since: EventId;
   /** The clients' requests in this step. The goals and the Overview show the same counts. */
   readonly requests: StepRequests;
   readonly #trials: TrialSchedule;
   readonly #movesBefore: number;
-  #foul: Foul | null = null;
+  #foul: RuleViolation | null = null;
   #hasTrials = false;
   #snapshot: Snapshot;
   #state: StepState;
 
-  constructor(step: Step, snapshot: Snapshot, earlier?: Earlier) {
+  constructor(step: Step, snapshot: Snapshot, earlier?: StepHistory) {
     this.#step = step;
-    this.#ofHints = new Set(step.hints?.flatMap(({ when }) => withParts(when)));
+    this.#hintChecks = new Set(step.hints?.flatMap(({ when }) => withNestedChecks(when)));
     this.since = snapshot.eventCount;
     this.#snapshot = snapshot;
     this.#trials = new TrialSchedule(snapshot.now);
     this.requests = new StepRequests(earlier?.start ?? snapshot);
     this.requests.observe(snapshot);
-    for (const check of this.#checks()) this.#remember(check, earlier?.start ?? snapshot);
+    for (const check of this.#checks()) this.#initCheckState(check, earlier?.start ?? snapshot);
     this.#movesBefore = (earlier?.start ?? snapshot).raftHold?.moves ?? 0;
     for (const event of earlier?.events ?? []) this.#count(event);
-    for (const [index, memory] of this.#witnesses.entries()) if (earlier?.sighted?.[index]) noteSighting(memory);
-    for (const [check, memory] of this.#memories) this.#keep(check, memory);
-    this.#state = this.#look();
+    for (const [index, tracked] of this.#unrecoverableStates.entries()) if (earlier?.sighted?.[index]) markMet(tracked);
+    for (const [check, tracked] of this.#checkStates) this.#updateCheckState(check, tracked);
+    this.#state = this.#computeState();
   }
 
   get state(): StepState {
@@ -107,13 +113,13 @@ export class StepWatch {
 
   /** For each check that cannot be recomputed from events, whether it has been met. The page saves these flags. */
   get sighted(): boolean[] {
-    return this.#witnesses.map(hasSighted);
+    return this.#unrecoverableStates.map(wasMet);
   }
 
   /** The states behind `sighted`. The `ever` checks come first, because earlier releases saved only theirs. */
-  get #witnesses(): Memory[] {
-    const where = (has: (check: Check) => boolean): Memory[] =>
-      [...this.#memories].flatMap(([check, memory]) => (has(check) ? [memory] : []));
+  get #unrecoverableStates(): CheckState[] {
+    const where = (has: (check: Check) => boolean): CheckState[] =>
+      [...this.#checkStates].flatMap(([check, tracked]) => (has(check) ? [tracked] : []));
     return [...where((check) => 'ever' in check), ...where((check) => 'typed' in check || 'printed' in check)];
   }
 
@@ -122,33 +128,34 @@ export class StepWatch {
     this.#snapshot = snapshot;
     this.requests.observe(snapshot);
     for (const event of events) if (event.id > this.since) this.#note(event);
-    for (const [check, memory] of this.#memories) this.#keep(check, memory);
-    this.#state = this.#look();
+    for (const [check, tracked] of this.#checkStates) this.#updateCheckState(check, tracked);
+    this.#state = this.#computeState();
     return this.#state;
   }
 
   /** Records a command line that was run on a host. */
   noteCommand(host: string, command: string): void {
     this.#trials.noteAction(this.#snapshot.now);
-    for (const [check, memory] of this.#memories) {
-      if (memory.kind === 'printed') memory.watch.noteCommand(host, command);
-      if (memory.kind !== 'events' || !('typed' in check)) continue;
+    for (const [check, tracked] of this.#checkStates) {
+      if (tracked.kind === 'printed') tracked.watch.noteCommand(host, command);
+      if (tracked.kind !== 'events' || !('typed' in check)) continue;
       const isIt = new RegExp(check.typed.replaceAll(' ', '\\s+')).test(command);
-      if (isIt && (check.on === undefined || check.on === host)) memory.count++;
+      if (isIt && (check.on === undefined || check.on === host)) tracked.count++;
     }
-    this.#state = this.#look();
+    this.#state = this.#computeState();
   }
 
   /** Records a piece of a host's terminal output. */
   noteOutput(host: string, output: string): void {
-    for (const memory of this.#memories.values()) if (memory.kind === 'printed') memory.watch.noteOutput(host, output);
-    this.#state = this.#look();
+    for (const tracked of this.#checkStates.values())
+      if (tracked.kind === 'printed') tracked.watch.noteOutput(host, output);
+    this.#state = this.#computeState();
   }
 
   /** Marks the trials' results as outdated, because they may have seen a transient state. */
   noteSettled(): void {
     this.#trials.noteChange(this.#snapshot.now);
-    this.#state = this.#look();
+    this.#state = this.#computeState();
   }
 
   hasDueTrial(freshness: Freshness): boolean {
@@ -181,7 +188,7 @@ export class StepWatch {
   }
 
   #awaitsTrial(check: Check): boolean {
-    const isPending = (verdict: Outcome): boolean => verdict === null || verdict.isOutdated === true;
+    const isPending = (verdict: CheckResult): boolean => verdict === null || verdict.isOutdated === true;
     return !this.#evaluate(check) && this.#neededTrials(check).some((one) => isPending(this.#trials.verdictOf(one)));
   }
 
@@ -191,11 +198,11 @@ export class StepWatch {
   }
 
   /** Computes the step's state from the current state of its checks. */
-  #look(): StepState {
+  #computeState(): StepState {
     const { goals = [], hints = [], puzzle } = this.#step;
     const { raftHold } = this.#snapshot;
     const foul = puzzle && !raftHold ? 'released' : this.#foul;
-    const outcomes = goals.map(({ check }): Outcome => (foul ? silent(false) : this.#evaluate(check)));
+    const outcomes = goals.map(({ check }): CheckResult => (foul ? verdictWithoutNote(false) : this.#evaluate(check)));
     // While a trial is pending, goals and hints stay as they are, so that neither flickers with every command.
     const before: Partial<StepState> = this.#state ?? {};
     const done = outcomes.every((outcome) => outcome?.holds);
@@ -207,29 +214,30 @@ export class StepWatch {
       seen: outcomes.map((outcome) => (outcome?.holds === false ? outcome.saw : '')),
       checking: outcomes.map((outcome) => outcome === null || outcome.isOutdated === true),
       broken: goals.map(({ check }) => this.#isBroken(check)),
-      failedRequests: [...this.#memories.values()].find((memory) => memory.kind === 'failures')?.requests.failed ?? 0,
+      failedRequests:
+        [...this.#checkStates.values()].find((tracked) => tracked.kind === 'failures')?.requests.failed ?? 0,
       hasActed: this.#trials.hasActed,
       ...(puzzle && { foul, moves: raftHold ? raftHold.moves - this.#movesBefore : 0 }),
       done,
-      hint: foul === 'by-hand' ? foulText(foul) : (hint?.say ?? null),
+      hint: foul === 'by-hand' ? violationText(foul) : (hint?.say ?? null),
     };
   }
 
   /** Creates the state of a check that spans time, and of those nested in it. */
-  #remember(check: Check, start: Snapshot): void {
-    for (const part of operandsOf(check)) this.#remember(part, start);
+  #initCheckState(check: Check, start: Snapshot): void {
+    for (const part of operandsOf(check)) this.#initCheckState(part, start);
     if (isTrial(check)) this.#hasTrials = true;
     else if ('happened' in check || 'asked' in check || 'answerers' in check || 'typed' in check)
-      this.#memories.set(check, { kind: 'events', count: 0, seen: new Set(), flows: new Set() });
+      this.#checkStates.set(check, { kind: 'events', count: 0, seen: new Set(), flows: new Set() });
     else if ('printed' in check)
-      this.#memories.set(check, { kind: 'printed', watch: new PrintedWatch(check, commandsOf(this.#step)) });
+      this.#checkStates.set(check, { kind: 'printed', watch: new PrintedWatch(check, commandsOf(this.#step)) });
     else if ('failedRequests' in check)
-      this.#memories.set(check, { kind: 'failures', requests: this.requests, missedChange: false });
+      this.#checkStates.set(check, { kind: 'failures', requests: this.requests, missedChange: false });
     else if ('available' in check) {
       const running = start.tasks.filter((task) => task.serviceName === check.available && isUp(task.state));
-      this.#memories.set(check, { kind: 'available', running: new Set(running.map(({ id }) => id)), broken: false });
-    } else if ('held' in check) this.#memories.set(check, { kind: 'held', since: null });
-    else if ('ever' in check) this.#memories.set(check, { kind: 'ever', was: false });
+      this.#checkStates.set(check, { kind: 'available', running: new Set(running.map(({ id }) => id)), broken: false });
+    } else if ('held' in check) this.#checkStates.set(check, { kind: 'held', since: null });
+    else if ('ever' in check) this.#checkStates.set(check, { kind: 'ever', was: false });
   }
 
   #note(event: TraceEvent): void {
@@ -237,108 +245,111 @@ export class StepWatch {
     this.#count(event);
     if (event.kind !== 'task.state') return;
     // Without clients, nobody would notice the requests that this change makes fail.
-    for (const memory of this.#memories.values())
-      if (memory.kind === 'failures') memory.missedChange ||= !areClientsRunning(this.#snapshot);
+    for (const tracked of this.#checkStates.values())
+      if (tracked.kind === 'failures') tracked.missedChange ||= !areClientsRunning(this.#snapshot);
   }
 
   #count(event: TraceEvent): void {
     if (this.#step.puzzle) {
-      if (this.#foul !== 'released') this.#foul = foulOf(event) ?? this.#foul;
+      if (this.#foul !== 'released') this.#foul = violationOf(event) ?? this.#foul;
     } else if (isRaftMoveEvent(event) && forbidsRaftMoves(this.#step)) this.#foul = 'by-hand';
-    for (const [check, memory] of this.#memories) {
-      if (memory.kind === 'events') noteEvent(check as HistoryCheck, memory, event, this.#snapshot);
-      else if (memory.kind === 'available') noteTask(check as AvailableCheck, memory, event);
+    for (const [check, tracked] of this.#checkStates) {
+      if (tracked.kind === 'events') countEvent(check as HistoryCheck, tracked, event, this.#snapshot);
+      else if (tracked.kind === 'available') trackRunningTask(check as AvailableCheck, tracked, event);
     }
   }
 
   /** Updates a check's state from the current snapshot. */
-  #keep(check: Check, memory: Memory): void {
-    if (memory.kind === 'held' && 'held' in check) {
+  #updateCheckState(check: Check, tracked: CheckState): void {
+    if (tracked.kind === 'held' && 'held' in check) {
       const outcome = this.#evaluate(check.held);
       // Held messages freeze the store, so that anything would last.
-      if (this.#snapshot.raftHold) memory.since = null;
-      else if (outcome) memory.since = outcome.holds ? (memory.since ?? this.#snapshot.now) : null;
-    } else if (memory.kind === 'available' && 'available' in check) {
+      if (this.#snapshot.raftHold) tracked.since = null;
+      else if (outcome) tracked.since = outcome.holds ? (tracked.since ?? this.#snapshot.now) : null;
+    } else if (tracked.kind === 'available' && 'available' in check) {
       // The tasks of a removed service report nothing more. Without a manager, a snapshot lists no services either.
       const { services, quorum } = this.#snapshot;
       const isRemoved = Boolean(quorum?.leader) && !services.some(({ name }) => name === check.available);
-      memory.broken ||= isRemoved && memory.running.size > 0 && check.atLeast > 0;
-    } else if (memory.kind === 'ever' && 'ever' in check) memory.was ||= this.#holds(check.ever);
+      tracked.broken ||= isRemoved && tracked.running.size > 0 && check.atLeast > 0;
+    } else if (tracked.kind === 'ever' && 'ever' in check) tracked.was ||= this.#holds(check.ever);
   }
 
   #holds(check: Check): boolean {
     return this.#evaluate(check)?.holds === true;
   }
 
-  #evaluate(check: Check): Outcome {
+  #evaluate(check: Check): CheckResult {
     if ('all' in check) {
-      let outcome: Outcome = silent(true);
+      let outcome: CheckResult = verdictWithoutNote(true);
       for (const part of check.all) if (outcome?.holds) outcome = this.#evaluate(part);
       return outcome;
     }
     if ('any' in check) {
       const outcomes = check.any.map((part) => this.#evaluate(part));
-      return outcomes.find((one) => one?.holds) ?? (outcomes.includes(null) ? null : (outcomes[0] ?? silent(false)));
+      return (
+        outcomes.find((one) => one?.holds) ??
+        (outcomes.includes(null) ? null : (outcomes[0] ?? verdictWithoutNote(false)))
+      );
     }
     if ('not' in check) {
       const outcome = this.#evaluate(check.not);
       return outcome && { ...outcome, holds: !outcome.holds };
     }
-    const memory = this.#memories.get(check);
-    if (memory) return this.#recall(check, memory);
-    const verdict: Outcome = isTrial(check)
+    const tracked = this.#checkStates.get(check);
+    if (tracked) return this.#evaluateTracked(check, tracked);
+    const verdict: CheckResult = isTrial(check)
       ? this.#trials.verdictOf(check)
       : stateVerdict(check as StateCheck, this.#snapshot);
     // A goal takes the verdict as it is, so that saved results keep their scores.
-    return this.#ofHints.has(check) && (verdict?.isUnknown || verdict?.isOutdated) ? null : verdict;
+    return this.#hintChecks.has(check) && (verdict?.isUnknown || verdict?.isOutdated) ? null : verdict;
   }
 
   /** Evaluates a check that spans time from its state. */
-  #recall(check: Check, memory: Memory): Outcome {
-    switch (memory.kind) {
+  #evaluateTracked(check: Check, tracked: CheckState): CheckResult {
+    switch (tracked.kind) {
       case 'events':
         return 'answerers' in check
-          ? answerersVerdict(check, memory.seen.size)
-          : silent(fits(('times' in check ? check.times : undefined) ?? { min: 1 }, memory.count));
+          ? answerersVerdict(check, tracked.seen.size)
+          : verdictWithoutNote(matchesCount(('times' in check ? check.times : undefined) ?? { min: 1 }, tracked.count));
       case 'available':
-        return availableVerdict(check as AvailableCheck, memory.broken);
+        return availableVerdict(check as AvailableCheck, tracked.broken);
       case 'held': {
         const { held, seconds } = check as HeldCheck;
         const outcome = this.#evaluate(held);
         if (!outcome?.holds) return outcome;
-        const holds = memory.since !== null && this.#snapshot.now - memory.since >= seconds * 1e6;
+        const holds = tracked.since !== null && this.#snapshot.now - tracked.since >= seconds * 1e6;
         return { holds, saw: holds ? outcome.saw : t`This is true now, and has to stay true for ${seconds} s.` };
       }
       case 'failures':
-        return failuresVerdict(check as FailuresCheck, memory, this.#snapshot);
+        return failuresVerdict(check as FailuresCheck, tracked, this.#snapshot);
       case 'printed':
-        return memory.watch.verdict;
+        return tracked.watch.verdict;
       case 'ever':
-        return memory.was ? silent(true) : this.#evaluate(operandsOf(check)[0]!);
+        return tracked.was ? verdictWithoutNote(true) : this.#evaluate(operandsOf(check)[0]!);
     }
   }
 
   #isBroken(check: Check): boolean {
     if ('all' in check) return check.all.some((part) => this.#isBroken(part));
-    if ('not' in check) return isLasting(check.not) && this.#holds(check.not);
-    const memory = this.#memories.get(check);
-    if (memory?.kind === 'failures' && 'failedRequests' in check) {
+    if ('not' in check) return staysTrueOnceMet(check.not) && this.#holds(check.not);
+    const tracked = this.#checkStates.get(check);
+    if (tracked?.kind === 'failures' && 'failedRequests' in check) {
       const limit = failureLimit(check);
-      return limit !== undefined && (memory.missedChange || memory.requests.failed > limit);
+      return limit !== undefined && (tracked.missedChange || tracked.requests.failed > limit);
     }
-    return memory?.kind === 'available' && memory.broken;
+    return tracked?.kind === 'available' && tracked.broken;
   }
 }
 
-function hasSighted(memory: Memory): boolean {
-  if (memory.kind === 'printed') return memory.watch.verdict.holds;
-  return memory.kind === 'ever' ? memory.was : memory.kind === 'events' && memory.count > 0;
+function wasMet(tracked: CheckState): boolean {
+  if (tracked.kind === 'printed') return tracked.watch.verdict.holds;
+  return tracked.kind === 'ever' ? tracked.was : tracked.kind === 'events' && tracked.count > 0;
 }
 
-function noteSighting(memory: Memory): void {
-  if (memory.kind === 'printed') memory.watch.notePrinted();
-  else if (memory.kind === 'ever') memory.was = true;
-  else if (memory.kind === 'events') memory.count ||= 1;
+function markMet(tracked: CheckState): void {
+  if (tracked.kind === 'printed') tracked.watch.notePrinted();
+  else if (tracked.kind === 'ever') tracked.was = true;
+  else if (tracked.kind === 'events') tracked.count ||= 1;
 }
 
 type AvailableCheck = Extract<TimeCheck, { available: string }>;
@@ -355,17 +366,17 @@ const failureLimit = ({ failedRequests: allowed }: FailuresCheck): number | unde
 
 function failuresVerdict(
   check: FailuresCheck,
-  { requests: { failed: count, waiting }, missedChange }: Extract<Memory, { kind: 'failures' }>,
+  { requests: { failed: count, waiting }, missedChange }: Extract<CheckState, { kind: 'failures' }>,
   snapshot: Snapshot,
 ): Verdict {
   const saw = plural(count, {
     one: '# request has failed in this step.',
     other: '# requests have failed in this step.',
   });
-  if (!fits(check.failedRequests, count)) return { holds: false, saw };
+  if (!matchesCount(check.failedRequests, count)) return { holds: false, saw };
   if (failureLimit(check) === undefined) return { holds: true, saw };
   if (!areClientsRunning(snapshot)) return { holds: false, saw: t`The clients are not sending requests.` };
-  if (!missedChange && !fits(check.failedRequests, count + waiting))
+  if (!missedChange && !matchesCount(check.failedRequests, count + waiting))
     return { holds: false, saw: t`Some requests are still waiting for an answer.` };
   return { holds: !missedChange, saw: missedChange ? t`Tasks changed while the clients sent no requests.` : saw };
 }
@@ -375,7 +386,10 @@ function answerersVerdict(
   count: number,
 ): Verdict {
   if (network !== undefined && count === 0)
-    return { holds: fits(answerers, count), saw: t`No request over the network ${network} has been answered yet.` };
+    return {
+      holds: matchesCount(answerers, count),
+      saw: t`No request over the network ${network} has been answered yet.`,
+    };
   const saw =
     of === undefined
       ? plural(count, {
@@ -386,11 +400,11 @@ function answerersVerdict(
           one: `# task of ${of} has answered without an error.`,
           other: `# tasks of ${of} have answered without an error.`,
         });
-  return { holds: fits(answerers, count), saw };
+  return { holds: matchesCount(answerers, count), saw };
 }
 
 function availableVerdict({ available: name, atLeast }: AvailableCheck, isBroken: boolean): Verdict {
-  if (!isBroken) return silent(true);
+  if (!isBroken) return verdictWithoutNote(true);
   const saw = plural(atLeast, {
     one: `For a moment, no task of ${name} was running.`,
     other: `For a moment, fewer than # tasks of ${name} were running.`,
@@ -405,9 +419,9 @@ function commandsOf(step: Step): string[] {
 
 const isUp = (state: string): boolean => state === 'running';
 
-function noteEvent(
+function countEvent(
   check: HistoryCheck,
-  memory: Extract<Memory, { kind: 'events' }>,
+  tracked: Extract<CheckState, { kind: 'events' }>,
   event: TraceEvent,
   snapshot: Snapshot,
 ): void {
@@ -415,20 +429,20 @@ function noteEvent(
   if ('answerers' in check) {
     // A name can be resolved on one network while the request takes another.
     if (kind === 'packet.hop' && check.network && data.network === check.network && data.ruleCode.code !== 'dns-answer')
-      memory.flows.add(data.flow);
+      tracked.flows.add(data.flow);
     if (kind !== 'packet.answered' || data.status >= 500) return;
-    if (check.network !== undefined && !memory.flows.has(data.flow)) return;
-    if (check.of === undefined || serviceOf(data.by, snapshot) === check.of) memory.seen.add(data.by);
+    if (check.network !== undefined && !tracked.flows.has(data.flow)) return;
+    if (check.of === undefined || serviceOf(data.by, snapshot) === check.of) tracked.seen.add(data.by);
     return;
   }
   if ('typed' in check || 'printed' in check || (check.on !== undefined && check.on !== machine)) return;
   if ('asked' in check) {
-    if (kind === 'input.request' && `${data.method} ${data.path}`.startsWith(check.asked)) memory.count++;
+    if (kind === 'input.request' && `${data.method} ${data.path}`.startsWith(check.asked)) tracked.count++;
     return;
   }
   if (kind !== check.happened) return;
   const fields: Readonly<Record<string, unknown>> = data;
-  if (Object.entries(check.where ?? {}).every(([name, value]) => fields[name] === value)) memory.count++;
+  if (Object.entries(check.where ?? {}).every(([name, value]) => fields[name] === value)) tracked.count++;
 }
 
 /** Returns the name of the service that a container belongs to. The id may be abbreviated. */
@@ -438,11 +452,15 @@ function serviceOf(containerId: string, { machines, tasks }: Snapshot): string |
   return tasks.find(({ id }) => id === container?.taskId)?.serviceName;
 }
 
-function noteTask(check: AvailableCheck, memory: Extract<Memory, { kind: 'available' }>, event: TraceEvent): void {
+function trackRunningTask(
+  check: AvailableCheck,
+  tracked: Extract<CheckState, { kind: 'available' }>,
+  event: TraceEvent,
+): void {
   if (event.kind !== 'task.state' || event.data?.service !== check.available) return;
   const id = event.objects.find((ref) => ref.startsWith('task:'))?.slice('task:'.length);
   if (id === undefined) return;
-  if (isUp(String(event.data.state))) memory.running.add(id);
-  else memory.running.delete(id);
-  if (memory.running.size < check.atLeast) memory.broken = true;
+  if (isUp(String(event.data.state))) tracked.running.add(id);
+  else tracked.running.delete(id);
+  if (tracked.running.size < check.atLeast) tracked.broken = true;
 }

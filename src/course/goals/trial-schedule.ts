@@ -20,9 +20,9 @@ export type Freshness = 'verdict' | 'note';
 const INTERVAL: Micros = 2_000_000;
 const LONG_INTERVAL: Micros = 30_000_000;
 /** For this long after a change, a note is renewed at the shortest interval. */
-const SETTLING: Micros = 60_000_000;
+const SETTLING_TIME: Micros = 60_000_000;
 
-const CHANGE = /^(task\.state|container\.|node\.|machine\.|raft\.role)/;
+const CHANGE_EVENT = /^(task\.state|container\.|node\.|machine\.|raft\.role)/;
 
 /** Returns true for a trial that takes a second or more, and itself waits for the cluster to settle. */
 const isLong = (check: TrialCheck): boolean => 'failureTest' in check || 'serves' in check;
@@ -48,7 +48,7 @@ export class TrialSchedule {
 
   noteEvent({ kind, at }: TraceEvent): void {
     if (kind.startsWith('input.') && kind !== 'input.connection') this.noteAction(at);
-    else if (CHANGE.test(kind)) this.noteChange(at);
+    else if (CHANGE_EVENT.test(kind)) this.noteChange(at);
   }
 
   noteChange(now: Micros): void {
@@ -68,10 +68,10 @@ export class TrialSchedule {
   isDue(check: TrialCheck, now: Micros, freshness: Freshness): boolean {
     const result = this.#results.get(check);
     if (result?.actions !== this.#actions) return true;
-    const [age, calm] = [now - result.at, result.at - this.#changedAt];
-    if (isLong(check)) return age >= Math.max(LONG_INTERVAL, calm);
-    if (freshness === 'verdict') return age >= Math.max(INTERVAL, calm);
-    return result.changes !== this.#changes || age >= (calm < SETTLING ? INTERVAL : calm);
+    const [age, quietTime] = [now - result.at, result.at - this.#changedAt];
+    if (isLong(check)) return age >= Math.max(LONG_INTERVAL, quietTime);
+    if (freshness === 'verdict') return age >= Math.max(INTERVAL, quietTime);
+    return result.changes !== this.#changes || age >= (quietTime < SETTLING_TIME ? INTERVAL : quietTime);
   }
 
   async run(check: TrialCheck, now: Micros, runTrial: RunTrial): Promise<void> {

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { stringify } from 'yaml';
 import { readLessonFile } from '../format/lesson-formats.ts';
-import { formatNumber, list, name } from '../format/lesson-schema.ts';
+import { formatVersion, list, name } from '../format/lesson-schema.ts';
 import { BadLesson, LessonMistake } from '../format/markdown/mistake.ts';
 import { lineCount } from '../format/markdown/read-blocks.ts';
 import { FRONT_MATTER } from '../format/markdown/read-markdown.ts';
@@ -23,7 +23,7 @@ const id = v.pipe(
 );
 
 const frontMatter = v.strictObject({
-  swarmscopeAssignment: formatNumber(1, () => t`This assignment was made with a later version of Swarmscope.`),
+  swarmscopeAssignment: formatVersion(1, () => t`This assignment was made with a later version of Swarmscope.`),
   assignment: id,
   title: v.pipe(name, v.trim()),
   predictions: predictionsSchema,

@@ -4,7 +4,7 @@
  */
 
 import type { Lesson, Step } from '../format/lesson.ts';
-import { isIncident, STEPS } from '../incidents/incident.ts';
+import { INCIDENT_STEPS, isIncident } from '../incidents/incident.ts';
 
 /** One graded step with all that precedes it. It is plain data, so that it can be sent to the worker. */
 export interface Challenge extends Pick<Lesson, 'start' | 'moment' | 'setup'> {
@@ -17,20 +17,20 @@ export interface Challenge extends Pick<Lesson, 'start' | 'moment' | 'setup'> {
 
 /** Returns the indexes of the steps that are graded by replay. */
 export function gradedSteps(lesson: Lesson): number[] {
-  if (isIncident(lesson)) return [STEPS.repair];
+  if (isIncident(lesson)) return [INCIDENT_STEPS.repair];
   return lesson.steps.flatMap(({ kind, goals }, index) => (kind === 'challenge' && goals?.length ? [index] : []));
 }
 
 /** Returns the challenge of a step. For an incident, it includes the diagnosis and counts the hints of both steps. */
 export function challengeOf(lesson: Lesson, index: number): Challenge {
   const { start, moment, setup, steps } = lesson;
-  const helped = isIncident(lesson) ? steps : [steps[index]!];
+  const stepsWithHints = isIncident(lesson) ? steps : [steps[index]!];
   return {
     start,
     moment,
     setup,
     earlier: isIncident(lesson) ? [] : steps.slice(0, index),
     step: steps[index]!,
-    hints: helped.reduce((sum, { clues = [] }) => sum + clues.length, 0),
+    hints: stepsWithHints.reduce((sum, { clues = [] }) => sum + clues.length, 0),
   };
 }

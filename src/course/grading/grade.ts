@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
 import { blocksOf, type Lesson, type Step } from '../format/lesson.ts';
-import { isIncident, STEPS } from '../incidents/incident.ts';
+import { INCIDENT_STEPS, isIncident } from '../incidents/incident.ts';
 import { outline } from '../outline.ts';
 import type { Assignment } from './assignment.ts';
 import { type Challenge, challengeOf, gradedSteps } from './challenge.ts';
@@ -72,22 +72,22 @@ export async function gradeResult(
 ): Promise<Grade> {
   const grades: ItemGrade[] = [];
   for (const item of items) {
-    const handedIn = resultOf(item, result);
+    const submitted = submittedWork(item, result);
     const challenges: ChallengeGrade[] = [];
     for (const step of gradedSteps(item.lesson))
-      challenges.push(await replayedChallenge(item.lesson, step, handedIn, replay));
+      challenges.push(await replayedChallenge(item.lesson, step, submitted, replay));
     grades.push(itemGrade(item, result, challenges));
   }
   return gradeOf(grades);
 }
 
 /** Scores the work as the file states it. The student's page uses this, because it has replayed each pass already. */
-export function statedGrade(items: readonly GradedItem[], result: Pick<Result, 'items'>): Grade {
+export function claimedGrade(items: readonly GradedItem[], result: Pick<Result, 'items'>): Grade {
   const gradeItem = (item: GradedItem): ItemGrade => {
-    const handedIn = resultOf(item, result);
+    const submitted = submittedWork(item, result);
     const challenges = gradedSteps(item.lesson).map((step) => {
-      const state = handedIn.work[step]?.solved ? 'passed' : 'open';
-      return challengeGrade(item.lesson, step, handedIn, state, statedHints(item.lesson, step, handedIn));
+      const state = submitted.work[step]?.solved ? 'passed' : 'open';
+      return challengeGrade(item.lesson, step, submitted, state, claimedHints(item.lesson, step, submitted));
     });
     return itemGrade(item, result, challenges);
   };
@@ -104,7 +104,7 @@ const storedResult = ({ id }: GradedItem, { items }: Pick<Result, 'items'>): Ite
   Object.hasOwn(items, id) ? items[id] : undefined;
 
 /** Returns the student's work on an item. It is empty if the lesson had other steps or answers at the time. */
-function resultOf(item: GradedItem, result: Pick<Result, 'items'>): ItemResult {
+function submittedWork(item: GradedItem, result: Pick<Result, 'items'>): ItemResult {
   const layout = layoutOf(item.lesson);
   const stored = storedResult(item, result);
   return stored && isSameLayout(stored.layout, layout) ? stored : { layout, work: {}, recordings: {} };
@@ -112,37 +112,44 @@ function resultOf(item: GradedItem, result: Pick<Result, 'items'>): ItemResult {
 
 function itemGrade(item: GradedItem, result: Pick<Result, 'items'>, challenges: ChallengeGrade[]): ItemGrade {
   const { id, lesson } = item;
-  const handedIn = resultOf(item, result);
+  const submitted = submittedWork(item, result);
   const stored = storedResult(item, result);
-  const questions = questionGrades(item, handedIn);
+  const questions = questionGrades(item, submitted);
   const scored = questions.filter(({ isScored }) => isScored);
-  const counted = challenges.flatMap(({ step }) => stepsOf(lesson, step));
-  const others = lesson.steps.flatMap((_, step) => (counted.includes(step) ? [] : [handedIn.work[step] ?? {}]));
+  const counted = challenges.flatMap(({ step }) => coveredSteps(lesson, step));
+  const others = lesson.steps.flatMap((_, step) => (counted.includes(step) ? [] : [submitted.work[step] ?? {}]));
   return {
     id,
     questions,
     challenges,
     hints: sum([...challenges, ...others].map(({ hints = 0 }) => hints)),
-    solutions: lesson.steps.filter((_, step) => handedIn.work[step]?.shown).length,
+    solutions: lesson.steps.filter((_, step) => submitted.work[step]?.shown).length,
     points: scored.filter((one) => one.isRight).length * POINTS.question + sum(challenges.map((one) => one.points)),
     total: scored.length * POINTS.question + challenges.length * POINTS.challenge,
     ...(stored &&
-      stored !== handedIn && { failure: t`“${lesson.title}” had other steps or answers when this student took it.` }),
+      stored !== submitted && { failure: t`“${lesson.title}” had other steps or answers when this student took it.` }),
   };
 }
 
 /** Returns true for a built-in lesson. Those ask first, and explain in the feedback or the next step. */
-const isOfCourse = (id: string): boolean => outline.some(({ lessons }) => lessons.includes(id));
+const isCourseLesson = (id: string): boolean => outline.some(({ lessons }) => lessons.includes(id));
 
 /** Returns true if the step's question precedes its explanation. A test asks only what has been taught. */
 const isPrediction = ({ id, pass }: Lesson, step: Step): boolean =>
-  pass === undefined && (isOfCourse(id) || step.goals !== undefined || blocksOf(step).at(-1)?.kind !== 'question');
+  pass === undefined && (isCourseLesson(id) || step.goals !== undefined || blocksOf(step).at(-1)?.kind !== 'question');
 
 function questionGrades({ lesson, predictions }: GradedItem, { work, guesses = [] }: ItemResult): QuestionGrade[] {
   if (isIncident(lesson)) {
     const [answer = null] = guesses;
     const isNamed = lesson.causes.some((cause) => cause === answer);
-    return [{ step: STEPS.diagnosis, answer, isRight: isNamed && !work[STEPS.diagnosis]?.shown, isScored: true }];
+    return [
+      {
+        step: INCIDENT_STEPS.diagnosis,
+        answer,
+        isRight: isNamed && !work[INCIDENT_STEPS.diagnosis]?.shown,
+        isScored: true,
+      },
+    ];
   }
   return lesson.steps.flatMap(({ predict }, step) => {
     if (!predict) return [];
@@ -153,29 +160,30 @@ function questionGrades({ lesson, predictions }: GradedItem, { work, guesses = [
 }
 
 /** Returns the steps that one recording covers. */
-const stepsOf = (lesson: Lesson, step: number): number[] => (isIncident(lesson) ? [STEPS.diagnosis, step] : [step]);
+const coveredSteps = (lesson: Lesson, step: number): number[] =>
+  isIncident(lesson) ? [INCIDENT_STEPS.diagnosis, step] : [step];
 
 /** Returns the hint count that the file states for a challenge. The recording's seal is made from it. */
-export function statedHints(lesson: Lesson, step: number, { work }: Pick<ItemResult, 'work'>): number {
-  return sum(stepsOf(lesson, step).map((index) => work[index]?.hints ?? 0));
+export function claimedHints(lesson: Lesson, step: number, { work }: Pick<ItemResult, 'work'>): number {
+  return sum(coveredSteps(lesson, step).map((index) => work[index]?.hints ?? 0));
 }
 
 async function replayedChallenge(
   lesson: Lesson,
   step: number,
-  handedIn: ItemResult,
+  submitted: ItemResult,
   replayChallenge: ReplayChallenge,
 ): Promise<ChallengeGrade> {
-  const stated = statedHints(lesson, step, handedIn);
-  const recording = handedIn.recordings[step];
-  if (!recording) return challengeGrade(lesson, step, handedIn, 'open', stated);
+  const claimed = claimedHints(lesson, step, submitted);
+  const recording = submitted.recordings[step];
+  if (!recording) return challengeGrade(lesson, step, submitted, 'open', claimed);
   const challenge = challengeOf(lesson, step);
   const replay = await replayChallenge(challenge, recording);
   if (typeof replay === 'string')
-    return { ...challengeGrade(lesson, step, handedIn, 'unreadable', stated), failure: replay };
+    return { ...challengeGrade(lesson, step, submitted, 'unreadable', claimed), failure: replay };
   // If the hint count was edited, the seal does not match and every hint counts, so editing gains nothing.
-  const hints = replay.isSolved ? (replay.hints ?? challenge.hints) : stated;
-  return { ...challengeGrade(lesson, step, handedIn, replay.isSolved ? 'passed' : 'unmet', hints), replay };
+  const hints = replay.isSolved ? (replay.hints ?? challenge.hints) : claimed;
+  return { ...challengeGrade(lesson, step, submitted, replay.isSolved ? 'passed' : 'unmet', hints), replay };
 }
 
 function challengeGrade(
@@ -185,6 +193,6 @@ function challengeGrade(
   found: ChallengeGrade['state'],
   hints: number,
 ): ChallengeGrade {
-  const state = stepsOf(lesson, step).some((index) => work[index]?.shown) ? 'shown' : found;
+  const state = coveredSteps(lesson, step).some((index) => work[index]?.shown) ? 'shown' : found;
   return { step, state, hints, points: state === 'passed' ? challengePoints(hints) : 0 };
 }

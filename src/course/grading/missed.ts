@@ -1,6 +1,6 @@
 /** Finds the questions and goals that most students missed, for the teacher's summary of a class. */
 
-import { type Lesson, rightAnswers } from '../format/lesson.ts';
+import { correctAnswers, type Lesson } from '../format/lesson.ts';
 import { type CauseId, causes } from '../incidents/causes.ts';
 import { isIncident } from '../incidents/incident.ts';
 import type { Grade, QuestionGrade } from './grade.ts';
@@ -50,7 +50,11 @@ function answersOf(lesson: Lesson, step: number, given: readonly QuestionGrade[]
       .filter((answer) => answer.isRight || answer.chosen > 0);
   const { predict } = lesson.steps[step]!;
   if (!predict) return [];
-  return predict.answers.map((text, at) => ({ text, isRight: rightAnswers(predict).includes(at), chosen: chosen(at) }));
+  return predict.answers.map((text, at) => ({
+    text,
+    isRight: correctAnswers(predict).includes(at),
+    chosen: chosen(at),
+  }));
 }
 
 export function missedGoals({ items }: MarkingScheme, grades: readonly Grade[]): MissedGoal[] {

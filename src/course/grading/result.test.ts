@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { statedGrade } from './grade.ts';
+import { claimedGrade } from './grade.ts';
 import { readResult, writeResult } from './result.ts';
-import { schemeOf } from './roster.ts';
+import { markingSchemeOf } from './roster.ts';
 import { layoutOf } from './work.ts';
 
 /** Returns a lesson of one question. A star marks a right answer. */
 function itemsWith(answers: string) {
   const list = answers.split(' ').map((say) => `{ say: ${say[0]}, right: ${say.endsWith('*')}, feedback: F }`);
   const source = `---\ntitle: T\n---\n## Q\n\`\`\`predict\nquestion: Q\nanswers: [${list.join()}]\n\`\`\`\n`;
-  return schemeOf({ id: 'hw', title: 'T', items: [{ id: 'own', source }] }, () => undefined).items;
+  return markingSchemeOf({ id: 'hw', title: 'T', items: [{ id: 'own', source }] }, () => undefined).items;
 }
 
 function fileWith(layout: string): string {
@@ -24,7 +24,7 @@ test('a result file is the same whichever answers are right', () => {
 
 test('work that an earlier release has stored is handed in without the right answers, and counts', () => {
   expect(fileWith('1/3')).toBe(fileWith('0+2/3'));
-  expect(statedGrade(itemsWith('A B* C'), readResult(fileWith('1/3'))).points).toBe(1);
+  expect(claimedGrade(itemsWith('A B* C'), readResult(fileWith('1/3'))).points).toBe(1);
 });
 
 test.each([
@@ -34,6 +34,6 @@ test.each([
   ['reordered answers', 'B* A C', 0, true],
   ['a further answer', 'A B* C D', 0, true],
 ])('a result is graded against %s', (_name, answers, points, isRefused) => {
-  const [item] = statedGrade(itemsWith(answers), readResult(fileOf('A B* C'))).items;
+  const [item] = claimedGrade(itemsWith(answers), readResult(fileOf('A B* C'))).items;
   expect([item.points, 'failure' in item]).toEqual([points, isRefused]);
 });

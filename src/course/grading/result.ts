@@ -1,9 +1,9 @@
 /** The file that a student hands in. It is untrusted, and must open in every later release. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
-import { forFile, workSchema } from './work.ts';
+import { redactForFile, workSchema } from './work.ts';
 
-export type Result = v.InferOutput<typeof fields>;
+export type Result = v.InferOutput<typeof resultSchema>;
 export type ItemResult = v.InferOutput<typeof itemResultSchema>;
 
 export class BadResult extends Error {}
@@ -14,7 +14,7 @@ export const MAX_NAME = 100;
 
 const text = v.pipe(v.string(), v.maxLength(500));
 const texts = v.pipe(v.array(text), v.readonly());
-const marked = v.pipe(v.string(), v.parseJson(), v.looseObject({ swarmscopeResult: v.number() }));
+const headerSchema = v.pipe(v.string(), v.parseJson(), v.looseObject({ swarmscopeResult: v.number() }));
 
 export const itemResultSchema = v.object({
   /** The lesson's fingerprint (`layoutOf`) when the student took it. In a file, it omits the correct answers. */
@@ -29,7 +29,7 @@ export const itemResultSchema = v.object({
   ),
 });
 
-const fields = v.object({
+const resultSchema = v.object({
   assignment: v.object({ id: text, title: text }),
   /** Random, and the same in every file that one browser writes for this student and assignment. */
   id: text,
@@ -49,13 +49,13 @@ const fields = v.object({
 });
 
 export function writeResult(result: Result): string {
-  return `${JSON.stringify({ swarmscopeResult: FORMAT, ...result, items: forFile(result.items) }, null, 2)}\n`;
+  return `${JSON.stringify({ swarmscopeResult: FORMAT, ...result, items: redactForFile(result.items) }, null, 2)}\n`;
 }
 
 /** Throws `BadResult`. */
 export function readResult(source: string): Result {
   if (source.length > MAX_RESULT) throw new BadResult(t`This file is too large to be a result.`);
-  const file = v.safeParse(marked, source);
+  const file = v.safeParse(headerSchema, source);
   if (!file.success) {
     if (source.includes('"swarmscopeResult"')) throw new BadResult(t`This result is damaged or incomplete.`);
     if (source.includes('"swarmscopeProgress"'))
@@ -64,7 +64,7 @@ export function readResult(source: string): Result {
   }
   if (file.output.swarmscopeResult !== FORMAT)
     throw new BadResult(t`This result was made with a later version of Swarmscope.`);
-  const result = v.safeParse(fields, file.output);
+  const result = v.safeParse(resultSchema, file.output);
   if (result.success) return result.output;
   const field = v.getDotPath(result.issues[0]) ?? '';
   throw new BadResult(t`This result is damaged: “${field}” is missing or invalid.`);

@@ -42,7 +42,7 @@ const FORMULA = /^[\s\u200b-\u200f]*[=+\-@＝＋－＠]|^[\t\r]/;
  * date unless it is one.
  */
 export function rosterCsv({ items }: MarkingScheme, { rows, rejected }: Roster, delimiter: ',' | ';' = ','): string {
-  const heads = [
+  const headings = [
     t`Name`,
     t`Score (%)`,
     t`Points`,
@@ -71,7 +71,7 @@ export function rosterCsv({ items }: MarkingScheme, { rows, rejected }: Roster, 
   });
   const uncounted = rejected.map(({ file, reason }) => {
     const last = [t`Not counted: ${reason}`, '', file];
-    return [...heads.slice(last.length).fill(''), ...last];
+    return [...headings.slice(last.length).fill(''), ...last];
   });
   const cell = (value: string | number): string => {
     if (typeof value === 'number') return delimiter === ';' ? String(value).replace('.', ',') : String(value);
@@ -80,5 +80,5 @@ export function rosterCsv({ items }: MarkingScheme, { rows, rejected }: Roster, 
     return FORMULA.test(text) ? `'${text}` : text;
   };
   const format = dsvFormat(delimiter);
-  return `\uFEFF${[heads, ...body, ...uncounted].map((row) => `${format.formatRow(row.map(cell))}\r\n`).join('')}`;
+  return `\uFEFF${[headings, ...body, ...uncounted].map((row) => `${format.formatRow(row.map(cell))}\r\n`).join('')}`;
 }

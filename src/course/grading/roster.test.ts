@@ -4,12 +4,12 @@ import { expect, test } from 'vitest';
 import { studentSeed } from './assignment.ts';
 import { missedGoals, missedQuestions } from './missed.ts';
 import { writeResult } from './result.ts';
-import { gradeFile, rosterOf, schemeOf } from './roster.ts';
+import { gradeFile, markingSchemeOf, rosterOf } from './roster.ts';
 import { rosterCsv } from './roster-table.ts';
 import { layoutOf } from './work.ts';
 
 const source = readFileSync(new URL('../../testing/testdata/saved-v2/written.lesson.md', import.meta.url), 'utf8');
-const scheme = schemeOf({ id: 'hw', title: 'Homework', items: [{ id: 'own', source }] }, () => undefined);
+const scheme = markingSchemeOf({ id: 'hw', title: 'Homework', items: [{ id: 'own', source }] }, () => undefined);
 
 /** The recording carries the outcome of its replay, because these tests are about what follows from it. */
 function file(name, { by = name, isSolved = true, answer = 1, hints = 0, ...more } = {}) {

@@ -41,7 +41,10 @@ export interface Roster {
 }
 
 /** Parses the lessons of an assignment. Throws `BadLesson`. */
-export function schemeOf({ id, title, predictions, items }: Assignment, courseSource: CourseSource): MarkingScheme {
+export function markingSchemeOf(
+  { id, title, predictions, items }: Assignment,
+  courseSource: CourseSource,
+): MarkingScheme {
   return {
     id,
     title,
@@ -104,7 +107,7 @@ interface Student {
   spellings: readonly string[];
   replays: ChallengeReplay[];
   /** The result's id, and its runs' hashes and seeds. Two students share none of these unless one has copied. */
-  marks: ReadonlySet<string>;
+  fingerprints: ReadonlySet<string>;
 }
 
 function studentOf(graded: GradedResult): Student {
@@ -113,31 +116,33 @@ function studentOf(graded: GradedResult): Student {
   const marks = [`id ${result.id}`, ...replays.flatMap(({ hash, seed }) => [`hash ${hash}`, `seed ${seed}`])];
   const { name, formerNames = [] } = result;
   const spellings = [name, ...formerNames.filter((former) => areSimilarNames(former, name))].map(nameKey);
-  return { graded, key: nameKey(name), spellings, replays, marks: new Set(marks) };
+  return { graded, key: nameKey(name), spellings, replays, fingerprints: new Set(marks) };
 }
 
-function remarksOn(own: Student, all: readonly Student[], assignmentId: string): Remark[] {
-  const { result, grade } = own.graded;
-  const { replays } = own;
-  const marks = [...own.marks];
-  const seeds = own.spellings.map((name) => studentSeed(assignmentId, name));
+function remarksOn(student: Student, all: readonly Student[], assignmentId: string): Remark[] {
+  const { result, grade } = student.graded;
+  const { replays } = student;
+  const marks = [...student.fingerprints];
+  const seeds = student.spellings.map((name) => studentSeed(assignmentId, name));
   const formerNames = result.formerNames?.join(', ');
-  const others = all.filter((other) => other !== own);
-  const isNamesake = (other: Student): boolean => other.key === own.key;
-  const sharesRun = (other: Student): boolean => marks.some((mark) => other.marks.has(mark));
+  const others = all.filter((other) => other !== student);
+  const hasSameName = (other: Student): boolean => other.key === student.key;
+  const sharesRun = (other: Student): boolean => marks.some((mark) => other.fingerprints.has(mark));
   // Both files keep their rows, because two students can have similar names.
   const isRespelled = (other: Student): boolean =>
-    other.graded.result.id === result.id && other.spellings.some((name) => own.spellings.includes(name));
+    other.graded.result.id === result.id && other.spellings.some((name) => student.spellings.includes(name));
   const nameOf = ({ graded }: Student): string => graded.result.name;
-  const partners = others.filter((other) => !isNamesake(other) && !isRespelled(other) && sharesRun(other)).map(nameOf);
+  const sameRunNames = others
+    .filter((other) => !hasSameName(other) && !isRespelled(other) && sharesRun(other))
+    .map(nameOf);
   const laterNames = others
-    .filter((other) => isRespelled(other) && other.spellings.includes(own.key))
+    .filter((other) => isRespelled(other) && other.spellings.includes(student.key))
     .map(nameOf)
     .join(', ');
   const challenges = grade.items.flatMap((item) => item.challenges);
   const warnings = [
     result.percent > grade.percent && t`The file claims ${result.percent}\u00a0%.`,
-    partners.length > 0 && t`Same run as ${partners.join(', ')}.`,
+    sameRunNames.length > 0 && t`Same run as ${sameRunNames.join(', ')}.`,
     replays.some((replay) => !seeds.includes(replay.seed)) && t`Recorded under another name.`,
     replays.some(({ match, hints }) => match === 'altered' || hints === null) && t`A recording has been changed.`,
     ...[...grade.items, ...challenges].map(({ failure }) => failure),
@@ -145,7 +150,7 @@ function remarksOn(own: Student, all: readonly Student[], assignmentId: string):
   const notes = [
     formerNames && t`The name was changed from ${formerNames}.`,
     laterNames && t`Also handed in as ${laterNames}.`,
-    others.some(isNamesake) && t`Another result has the same name.`,
+    others.some(hasSameName) && t`Another result has the same name.`,
     replays.some(({ match }) => match === 'adapted') &&
       t`Made with another version of Swarmscope or of a lesson, so the replay is approximate.`,
   ];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { answerOrder } from '../steps/answer-order.ts';
-import { addWork, firstOpenStep, pointsOf, scoreOf } from './score.ts';
+import { addWork, firstUnfinishedStep, pointsOf, scoreOf } from './score.ts';
 
 const one = { predict: { right: 1 } };
 const several = { predict: { right: [0, 2] } };
@@ -39,7 +39,7 @@ describe('a score', () => {
   test('is open from the first step without a result', () => {
     const answered = { 0: { answer: [0] }, 1: { answer: [0] } };
     const works = [{}, answered, { ...answered, 3: { solved: true } }];
-    expect(works.map((work) => firstOpenStep(lesson, work))).toEqual([0, 3, 5]);
+    expect(works.map((work) => firstUnfinishedStep(lesson, work))).toEqual([0, 3, 5]);
   });
 });
 

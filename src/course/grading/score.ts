@@ -1,5 +1,5 @@
 /** Scores an attempt at a test from what the learner did in each step. */
-import { type Lesson, type Prediction, rightAnswers, type Step } from '../format/lesson.ts';
+import { correctAnswers, type Lesson, type Prediction, type Step } from '../format/lesson.ts';
 
 export const POINTS = { question: 1, challenge: 3, hint: 0.5, leastWithHints: 1 } as const;
 
@@ -29,11 +29,11 @@ export interface Score {
 
 /** A choice is right only if it has every right answer and no other. */
 export function isRight(predict: Prediction, answer: readonly number[]): boolean {
-  const rights = rightAnswers(predict);
-  return answer.length === rights.length && rights.every((index) => answer.includes(index));
+  const correctIndexes = correctAnswers(predict);
+  return answer.length === correctIndexes.length && correctIndexes.every((index) => answer.includes(index));
 }
 
-export const worthOf = ({ predict, kind }: Step): number =>
+export const maxPointsOf = ({ predict, kind }: Step): number =>
   (predict ? POINTS.question : 0) + (kind === 'challenge' ? POINTS.challenge : 0);
 
 export function pointsOf({ predict, kind }: Step, work: StepWork = {}): number {
@@ -50,13 +50,13 @@ export const percentOf = (points: number, total: number): number =>
 
 export function scoreOf({ steps, pass = 0 }: Lesson, work: Work): Score {
   const points = steps.reduce((sum, step, index) => sum + pointsOf(step, work[index]), 0);
-  const total = steps.reduce((sum, step) => sum + worthOf(step), 0);
+  const total = steps.reduce((sum, step) => sum + maxPointsOf(step), 0);
   const percent = percentOf(points, total);
   return { points, total, percent, isPassed: percent >= pass };
 }
 
 /** Counts the hints, and the steps in which Show me was pressed. */
-export function helpIn(work: Work): { hints: number; solutions: number } {
+export function countHelp(work: Work): { hints: number; solutions: number } {
   const steps = Object.values(work);
   return {
     hints: steps.reduce((sum, { hints = 0 }) => sum + hints, 0),
@@ -65,7 +65,7 @@ export function helpIn(work: Work): { hints: number; solutions: number } {
 }
 
 /** Returns the index of the first step whose points are undecided, or the number of steps if there is none. */
-export function firstOpenStep({ steps }: Lesson, work: Work): number {
+export function firstUnfinishedStep({ steps }: Lesson, work: Work): number {
   const index = steps.findIndex(
     ({ predict, kind }, at) => (predict && !work[at]?.answer) || (kind === 'challenge' && !work[at]?.solved),
   );

@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { unpacked } from './unpack.ts';
+import { unpackFiles } from './unpack.ts';
 
 const limits = { files: 10, fileBytes: 1000, totalBytes: 5000 };
 const text = (length) => strToU8('a'.repeat(length));
@@ -8,7 +8,7 @@ const text = (length) => strToU8('a'.repeat(length));
 async function list(files) {
   const chosen = Object.entries(files).map(([path, bytes]) => ({ path, file: bytes && new Blob([bytes]) }));
   const found = {};
-  for await (const one of unpacked(chosen, limits)) found[one.file] = one.reason ?? (await one.blob.text());
+  for await (const one of unpackFiles(chosen, limits)) found[one.file] = one.reason ?? (await one.blob.text());
   return found;
 }
 

@@ -18,7 +18,7 @@ export const LIMITS: Limits = { files: 2000, fileBytes: 40_000_000, totalBytes: 
 /** Zips nest this deep, because a learning platform's zip may hold a file that a student has zipped. */
 const MAX_DEPTH = 2;
 
-export type Unpacked = { file: string; blob: Blob } | RejectedFile;
+export type UnpackedFile = { file: string; blob: Blob } | RejectedFile;
 
 /** A file whose content is unpacked only once its size has been accepted. */
 interface Entry {
@@ -29,10 +29,10 @@ interface Entry {
 }
 
 /** Yields each file, or why it is rejected. A file in a zip has the zip's path as its folder. */
-export async function* unpacked(
+export async function* unpackFiles(
   chosen: readonly { path: string; file: Blob | null }[],
   limits: Limits = LIMITS,
-): AsyncGenerator<Unpacked> {
+): AsyncGenerator<UnpackedFile> {
   const queue = chosen.map(({ path, file }) => ({ path, size: file?.size ?? 0, open: () => file, depth: 0 }));
   let files = 0;
   let bytes = 0;
@@ -49,10 +49,10 @@ export async function* unpacked(
     else zippedBytes += size;
     if (files > limits.files || Math.max(bytes, zippedBytes) > limits.totalBytes) {
       const megabytes = limits.totalBytes / 1_000_000;
-      const most = limits.files;
+      const maxFiles = limits.files;
       yield {
         file,
-        reason: t`This file and those after it were not read. Add at most ${most} files and ${megabytes} MB at a time.`,
+        reason: t`This file and those after it were not read. Add at most ${maxFiles} files and ${megabytes} MB at a time.`,
       };
       return;
     }
@@ -68,7 +68,7 @@ export async function* unpacked(
 }
 
 /** Resolves to the reason if the zip cannot be opened. fflate never unpacks more than the size that an entry states. */
-async function entriesIn(zip: Blob, most: number): Promise<Entry[] | string> {
+async function entriesIn(zip: Blob, maxFiles: number): Promise<Entry[] | string> {
   const { unzipSync } = await retrying(() => import('./unzip.ts'));
   const bytes = (await bytesOf(zip)) ?? new Uint8Array();
   const unzip = (isWanted: (info: UnzipFileInfo, index: number) => boolean): Uint8Array<ArrayBuffer>[] | null => {
@@ -84,7 +84,7 @@ async function entriesIn(zip: Blob, most: number): Promise<Entry[] | string> {
   };
   const listed: UnzipFileInfo[] = [];
   // A platform adds an entry for each student's folder, and macOS one for each file's attributes.
-  const maxEntries = 4 * most;
+  const maxEntries = 4 * maxFiles;
   const isListed = unzip((info) => {
     if (listed.push(info) > maxEntries) throw new RangeError('too many entries');
     return false;

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { sha256 } from '../../lib/sha256.ts';
-import { type Lesson, rightAnswers, type Step } from '../format/lesson.ts';
+import { correctAnswers, type Lesson, type Step } from '../format/lesson.ts';
 import type { Work } from './score.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -28,7 +28,7 @@ export function layoutOf(lesson: Lesson): string {
 function stepLayout({ predict, kind }: Step): string {
   if (!predict) return kind ?? '';
   const hashes = predict.answers.map((text) => sha256(text).slice(0, 6));
-  return [`${rightAnswers(predict).join('+')}/${hashes.length}`, ...hashes].join(':');
+  return [`${correctAnswers(predict).join('+')}/${hashes.length}`, ...hashes].join(':');
 }
 
 /** Removes the correct answers from a layout. A hash would not hide them, because there are few combinations. */
@@ -38,7 +38,9 @@ export const withoutRightAnswers = (layout: string): string => layout.replace(/(
 export const withoutHashes = (layout: string): string => layout.replace(/:\w+/g, '');
 
 /** Removes the correct answers from the work on each lesson, because students can read a file and pass it on. */
-export function forFile<Saved extends { layout: string }>(all: Readonly<Record<string, Saved>>): Record<string, Saved> {
+export function redactForFile<Saved extends { layout: string }>(
+  all: Readonly<Record<string, Saved>>,
+): Record<string, Saved> {
   return Object.fromEntries(
     Object.entries(all).map(([id, saved]) => [id, { ...saved, layout: withoutRightAnswers(saved.layout) }]),
   );

@@ -1,21 +1,21 @@
 /** Describes a change in the review of an incident's fix. The sentences are passive, as Show me may have made it. */
 import { t } from '@lingui/core/macro';
-import { listOf } from '../../diagnosis/words/wording.ts';
+import { shortList } from '../../diagnosis/words/wording.ts';
 import { readFault } from '../../protocol/fault-syntax.ts';
 import { faultLabel } from '../format/fault-text.ts';
 import type { Change } from './changes.ts';
 
-const LONGEST_VALUE = 60;
+const MAX_VALUE_LENGTH = 60;
 
 /** Quotes a value that the learner has typed. */
-function code(value: string): string {
+function asCode(value: string): string {
   const plain = value.replaceAll('`', "'");
-  return `\`${plain.length > LONGEST_VALUE ? `${plain.slice(0, LONGEST_VALUE)}…` : plain}\``;
+  return `\`${plain.length > MAX_VALUE_LENGTH ? `${plain.slice(0, MAX_VALUE_LENGTH)}…` : plain}\``;
 }
 
 export function changeText(change: Change): string {
   const { kind, what, added, host = '' } = change;
-  const name = code(change.name);
+  const name = asCode(change.name);
   if (kind === 'host') return hostText(change);
   if (kind === 'node') return nodeText(change);
   if (kind === 'volume') return t`The volume ${name} on ${host} was removed.`;
@@ -49,9 +49,9 @@ export function changeText(change: Change): string {
   }
 }
 
-function settingText(name: string, { added, removed }: Change, written: (value: string) => string): string {
+function settingText(name: string, { added, removed }: Change, asWritten: (value: string) => string): string {
   const [gained = '', lost = ''] = [added, removed].map((values) =>
-    listOf(values.map((value) => code(written(value)))),
+    shortList(values.map((value) => asCode(asWritten(value)))),
   );
   if (removed.length === 0) return t`${name} now has ${gained}.`;
   return added.length === 0 ? t`${name} no longer has ${lost}.` : t`${name} now has ${gained} in place of ${lost}.`;
@@ -59,7 +59,7 @@ function settingText(name: string, { added, removed }: Change, written: (value: 
 
 function nodeText(change: Change): string {
   const { name: node, what, added } = change;
-  const value = code(added[0] ?? '');
+  const value = asCode(added[0] ?? '');
   switch (what) {
     case 'created':
     case 'recreated':
@@ -80,7 +80,7 @@ function nodeText(change: Change): string {
 function hostText(change: Change): string {
   const { name: node, what, added, removed } = change;
   const isOn = added.length > 0;
-  const value = listOf((isOn ? added : removed).map(code));
+  const value = shortList((isOn ? added : removed).map(asCode));
   switch (what) {
     case 'created':
       return t`The host ${node} was created.`;

@@ -19,7 +19,7 @@ export interface Change {
 }
 
 /** Returns the text that rules match, such as `service web image` or `volume data@node2 removed`. */
-export function keyOf(change: Change): string {
+export function changeKey(change: Change): string {
   return `${itemKey(change)} ${change.what}`;
 }
 
@@ -31,9 +31,9 @@ export function itemKey({ kind, name, host }: Pick<InventoryItem, 'kind' | 'name
 export function changesBetween(before: Inventory, after: Inventory, events: readonly TraceEvent[]): Change[] {
   const differences = differencesOf(before, after);
   const byId = new Map(events.map((event) => [event.id, event]));
-  const actions = events.flatMap((event) => actionOf(event, inputBehind(event, byId), after) ?? []);
-  const distinct = new Map(actions.map((action) => [`${keyOf(action)} ${action.added}`, action]));
-  return [...[...distinct.values()].filter((action) => !isToldBy(differences, action)), ...differences];
+  const actions = events.flatMap((event) => actionOf(event, rootCauseOf(event, byId), after) ?? []);
+  const distinct = new Map(actions.map((action) => [`${changeKey(action)} ${action.added}`, action]));
+  return [...[...distinct.values()].filter((action) => !isCoveredBy(differences, action)), ...differences];
 }
 
 function change(subject: Pick<Change, 'kind' | 'name' | 'host'>, what: string, ...added: string[]): Change {
@@ -48,8 +48,8 @@ function differencesOf(before: Inventory, after: Inventory): Change[] {
   const isNew = ({ createdAt }: InventoryItem): boolean => createdAt >= before.now;
   const changed = after.items.flatMap((item): Change[] => {
     if (item.kind === 'swarm') return [];
-    const was = old!.get(itemKey(item));
-    if (was) return [...(isNew(item) ? [change(item, 'recreated')] : []), ...settingChanges(was, item)];
+    const previous = old!.get(itemKey(item));
+    if (previous) return [...(isNew(item) ? [change(item, 'recreated')] : []), ...settingChanges(previous, item)];
     // A task creates its volumes by itself, and an object from a backup is not new.
     return item.kind === 'host' || (item.kind !== 'volume' && isNew(item)) ? [change(item, 'created')] : [];
   });
@@ -61,26 +61,26 @@ function differencesOf(before: Inventory, after: Inventory): Change[] {
 }
 
 /** Pairs of settings. The second changes with the first, and is then not listed. */
-const FOLLOWERS = [
+const DEPENDENT_SETTINGS = [
   ['power', 'daemon'],
   ['power', 'blocked'],
   ['daemon', 'blocked'],
   ['blocked', 'iptables'],
 ] as const;
 
-function settingChanges(was: InventoryItem, item: InventoryItem): Change[] {
-  const changes = Object.keys({ ...was.settings, ...item.settings }).flatMap((setting): Change[] => {
-    const [old, current] = [was.settings[setting] ?? [], item.settings[setting] ?? []];
+function settingChanges(previous: InventoryItem, item: InventoryItem): Change[] {
+  const changes = Object.keys({ ...previous.settings, ...item.settings }).flatMap((setting): Change[] => {
+    const [old, current] = [previous.settings[setting] ?? [], item.settings[setting] ?? []];
     const added = current.filter((value) => !old.includes(value));
     const removed = old.filter((value) => !current.includes(value));
     return added.length + removed.length > 0 ? [{ ...change(item, setting), added, removed }] : [];
   });
   const has = (setting: string): boolean => changes.some(({ what }) => what === setting);
-  return changes.filter(({ what }) => !FOLLOWERS.some(([first, second]) => what === second && has(first)));
+  return changes.filter(({ what }) => !DEPENDENT_SETTINGS.some(([first, second]) => what === second && has(first)));
 }
 
 /** Follows the causes of an event back to the first one that is among these events. */
-function inputBehind(event: TraceEvent, byId: ReadonlyMap<number, TraceEvent>): TraceEvent {
+function rootCauseOf(event: TraceEvent, byId: ReadonlyMap<number, TraceEvent>): TraceEvent {
   let first = event;
   for (let cause = byId.get(first.cause); cause; cause = byId.get(first.cause)) first = cause;
   return first;
@@ -131,20 +131,20 @@ const INTERRUPTIONS: Partial<Record<FaultKind, readonly [action: string, setting
 };
 
 /** Matches the faults whose effects show in the inventory or in other events. */
-const OTHERWISE_FOUND = /^(power-on|daemon-start|cable-mend|port-|address-|mtu|machine-|container-crash)/;
+const DETECTED_ELSEWHERE = /^(power-on|daemon-start|cable-mend|port-|address-|mtu|machine-|container-crash)/;
 
 function faultAction(fault: Fault): Change | null {
   const [action] = INTERRUPTIONS[fault.kind] ?? [];
   if (action && 'machine' in fault) return change({ kind: 'host', name: fault.machine }, action);
-  const text = OTHERWISE_FOUND.test(fault.kind) ? null : writeFault(fault);
+  const text = DETECTED_ELSEWHERE.test(fault.kind) ? null : writeFault(fault);
   return text === null ? null : change({ kind: 'swarm', name: '' }, 'fault', text);
 }
 
 /** Returns true if a lasting difference already accounts for this action. */
-function isToldBy(differences: readonly Change[], action: Change): boolean {
-  const own = differences.filter((difference) => itemKey(difference) === itemKey(action));
-  if (action.what === 'updated') return own.length > 0;
-  if (action.what === 'drained') return own.some(({ added }) => added.includes('drain'));
+function isCoveredBy(differences: readonly Change[], action: Change): boolean {
+  const related = differences.filter((difference) => itemKey(difference) === itemKey(action));
+  if (action.what === 'updated') return related.length > 0;
+  if (action.what === 'drained') return related.some(({ added }) => added.includes('drain'));
   const [, setting] = Object.values(INTERRUPTIONS).find(([name]) => name === action.what) ?? [];
-  return own.some(({ what, added }) => what === setting && added.length === 0);
+  return related.some(({ what, added }) => what === setting && added.length === 0);
 }

@@ -2,14 +2,14 @@
 import { t } from '@lingui/core/macro';
 import { web } from '../../content/scenarios/lesson-scenario.ts';
 import type { Check } from '../format/check.ts';
-import { answers, inTaskOf, inTrial, runs, staysUp } from './goals.ts';
-import { FIVE_NODES, type Kind, SERVICE_NAMES } from './kind.ts';
+import { afterActions, answersGoal, inTaskOf, runsGoal, staysUpGoal } from './goals.ts';
+import { FIVE_NODES, type IncidentKind, SERVICE_NAMES } from './kind.ts';
 
-export const containerFaults: readonly Kind[] = [
+export const containerFaults: readonly IncidentKind[] = [
   {
     id: 'bad-image',
     level: 1,
-    draw(rng) {
+    generate(rng) {
       const replicas = 3 + rng.below(3);
       return {
         cluster: { ...FIVE_NODES, services: [web(replicas)] },
@@ -23,9 +23,9 @@ export const containerFaults: readonly Kind[] = [
         ],
         remedy: t`\`docker service rollback\` returns to the previous version.`,
         goals: [
-          runs('web', replicas, 'nginx'),
+          runsGoal('web', replicas, 'nginx'),
           { say: t`No update of \`web\` is in progress`, check: { not: { service: 'web', update: 'updating' } } },
-          answers('web', 80),
+          answersGoal('web', 80),
         ],
         solution: ['node1: docker service rollback web'],
         wrong: [
@@ -48,8 +48,8 @@ export const containerFaults: readonly Kind[] = [
   {
     id: 'wrong-platform',
     level: 1,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
       return {
         cluster: FIVE_NODES,
         setup: [`node1: docker service create -d --name ${name} --replicas 2 arm64v8/nginx:1.26`, 'wait 5'],
@@ -96,8 +96,8 @@ export const containerFaults: readonly Kind[] = [
   {
     id: 'registry-auth',
     level: 2,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
       const image = `127.0.0.1:5000/${name}:1`;
       return {
         cluster: { managers: 1, workers: 2 },
@@ -118,7 +118,7 @@ export const containerFaults: readonly Kind[] = [
         ],
         remedy: t`node1 is logged in. \`docker service update --with-registry-auth\` passes its login on.`,
         goals: [
-          runs(name, 3, image),
+          runsGoal(name, 3, image),
           { say: t`The registry still requires a login`, check: { request: 'http://node1:5000/v2/', status: 401 } },
         ],
         solution: [`node1: docker service update -d --with-registry-auth ${name}`],
@@ -142,7 +142,7 @@ export const containerFaults: readonly Kind[] = [
           ],
         }),
         falseLeads: ['telnet-rule', 'second-address'],
-        oddHost: 'node2',
+        falseLeadHost: 'node2',
         debrief: [
           t`The registry requires a login, and \`docker login\` stores it only for one client. Each node pulls for itself, so the workers were refused. node1 already had the image. \`--with-registry-auth\` sends the login along with the service.`,
         ],
@@ -152,8 +152,8 @@ export const containerFaults: readonly Kind[] = [
   {
     id: 'crash-loop',
     level: 2,
-    draw(rng) {
-      const name = rng.of(['db', 'store', 'ledger']);
+    generate(rng) {
+      const name = rng.pick(['db', 'store', 'ledger']);
       return {
         cluster: FIVE_NODES,
         setup: [`node1: docker service create -d --name ${name} postgres:15`, 'wait 25'],
@@ -166,7 +166,7 @@ export const containerFaults: readonly Kind[] = [
         ],
         remedy: t`Set the variable that the log names, with \`docker service update --env-add\`.`,
         goals: [
-          staysUp(name, 'postgres', 8),
+          staysUpGoal(name, 'postgres', 8),
           {
             say: t`PostgreSQL accepts connections`,
             check: {
@@ -208,8 +208,8 @@ export const containerFaults: readonly Kind[] = [
   {
     id: 'out-of-memory',
     level: 2,
-    draw(rng) {
-      const name = rng.of(['db', 'store', 'ledger']);
+    generate(rng) {
+      const name = rng.pick(['db', 'store', 'ledger']);
       return {
         cluster: FIVE_NODES,
         setup: [
@@ -225,7 +225,7 @@ export const containerFaults: readonly Kind[] = [
         ],
         remedy: t`Allow it 1 GB with \`docker service update --limit-memory\`.`,
         goals: [
-          staysUp(name, 'mysql', 8),
+          staysUpGoal(name, 'mysql', 8),
           {
             say: t`MySQL accepts connections`,
             check: {
@@ -264,16 +264,16 @@ export const containerFaults: readonly Kind[] = [
   {
     id: 'never-healthy',
     level: 2,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
-      const path = rng.of(['healthz', 'status', 'ping']);
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
+      const path = rng.pick(['healthz', 'status', 'ping']);
       const probe = `curl -f http://localhost/${path}`;
-      const isUp = runs(name, 2, 'nginx').check;
+      const isUp = runsGoal(name, 2, 'nginx').check;
       // The first check is a real one, so it is enough to give the server the page that it requests.
       const isChecked: Check = {
         any: [
           { inspect: `/services/${name}`, field: 'Spec.TaskTemplate.ContainerSpec.Healthcheck.Test', is: probe },
-          inTrial([inTaskOf(name, 'rm -rf /usr/share/nginx/html'), 'wait 100'], {
+          afterActions([inTaskOf(name, 'rm -rf /usr/share/nginx/html'), 'wait 100'], {
             happened: 'container.health',
             where: { status: 'unhealthy' },
           }),
@@ -296,7 +296,7 @@ export const containerFaults: readonly Kind[] = [
         goals: [
           {
             say: t`Two tasks of nginx run as \`${name}\` and answer on port 80`,
-            check: { all: [isUp, answers(name, 80).check] },
+            check: { all: [isUp, answersGoal(name, 80).check] },
           },
           { say: t`A task becomes unhealthy if it loses its pages`, check: { all: [isUp, isChecked] } },
         ],

@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { Check } from '../format/check.ts';
 import type { Goal } from '../format/lesson.ts';
 
-export function runs(service: string, count: number, image: string): Goal {
+export function runsGoal(service: string, count: number, image: string): Goal {
   return {
     say: plural(count, {
       one: `\`${service}\` runs # task of \`${image}\``,
@@ -13,11 +13,11 @@ export function runs(service: string, count: number, image: string): Goal {
   };
 }
 
-export function answers(service: string, port: number): Goal {
+export function answersGoal(service: string, port: number): Goal {
   return { say: t`\`${service}\` answers on port ${port}`, check: { request: `http://node1:${port}/`, by: service } };
 }
 
-export function staysUp(service: string, image: string, seconds: number): Goal {
+export function staysUpGoal(service: string, image: string, seconds: number): Goal {
   return {
     say: t`\`${service}\` has been running \`${image}\` for ${seconds} seconds`,
     check: {
@@ -39,7 +39,7 @@ export function inTaskOf(service: string, command: string): string {
   return `{{host:${service}}}: docker exec $(docker ps -q -f name=^${service}[.] | head -1) ${command}`;
 }
 
-export function inTrial(actions: readonly string[], check: Check): Check {
+export function afterActions(actions: readonly string[], check: Check): Check {
   // biome-ignore lint/suspicious/noThenProperty: The lesson format names this field, and it is no function.
   return { after: actions, then: check };
 }

@@ -5,19 +5,19 @@
 import { t } from '@lingui/core/macro';
 import { lessonScenario } from '../../content/scenarios/lesson-scenario.ts';
 import type { Block, Text } from '../format/blocks.ts';
-import { type Lesson, piecesOf, type Step } from '../format/lesson.ts';
-import { moveOf } from '../format/move.ts';
+import { type Lesson, type Step, splitParagraph } from '../format/lesson.ts';
+import { parseMove } from '../format/move.ts';
 import { type CauseId, causes } from './causes.ts';
 import { containerFaults } from './container-faults.ts';
-import type { Exercise, Finding, Kind } from './kind.ts';
+import { DEPLOY_INTRANET, type FalseLead, falseLeads, INTRANET_FILES, intranetRunsGoal } from './false-leads.ts';
+import type { Evidence, Exercise, IncidentKind } from './kind.ts';
 import { networkFaults } from './network-faults.ts';
 import { nodeFaults } from './node-faults.ts';
 import { hintCost, pointsFor } from './points.ts';
-import { type FixRecord, type Review, type Rule, reviewFix } from './review.ts';
+import { type FixRecord, type Review, type ReviewRule, reviewFix } from './review.ts';
 import { Rng } from './rng.ts';
 import { schedulingFaults } from './scheduling-faults.ts';
 import { storageFaults } from './storage-faults.ts';
-import { DEPLOY_OTHERS, type FalseLead, falseLeads, OTHER_FILES, othersRun } from './surroundings.ts';
 
 export interface Incident extends Lesson {
   kind: string;
@@ -25,7 +25,7 @@ export interface Incident extends Lesson {
   level: number;
   /** The causes that count as correct. */
   causes: readonly [CauseId, ...CauseId[]];
-  findings: readonly Finding[];
+  findings: readonly Evidence[];
   falseLead: FalseLead | null;
   /** The id under which earlier versions recorded it as fixed. */
   formerId?: string;
@@ -37,22 +37,22 @@ export interface Incident extends Lesson {
 export const isIncident = (lesson: Lesson): lesson is Incident => 'causes' in lesson;
 
 /** Removes the paragraphs about points, for an assignment, which has its own scoring. */
-export function withoutPointRules(drawn: Incident): Incident {
-  const steps = drawn.steps.map(({ blocks = [], ...step }) => ({
+export function withoutPointRules(generated: Incident): Incident {
+  const steps = generated.steps.map(({ blocks = [], ...step }) => ({
     ...step,
-    blocks: blocks.filter((block) => !drawn.pointRules.includes(block)),
+    blocks: blocks.filter((block) => !generated.pointRules.includes(block)),
   }));
-  return { ...drawn, steps };
+  return { ...generated, steps };
 }
 
 /** Incident numbers are below this limit. */
-export const INCIDENTS = 1_000_000;
+export const INCIDENT_COUNT = 1_000_000;
 
 /** The positions of an incident's steps. */
-export const STEPS = { diagnosis: 0, repair: 1, debrief: 2 } as const;
+export const INCIDENT_STEPS = { diagnosis: 0, repair: 1, debrief: 2 } as const;
 
 /** Links depend on the length and the order of this list. */
-const kinds: readonly Kind[] = [
+const kinds: readonly IncidentKind[] = [
   ...nodeFaults,
   ...schedulingFaults,
   ...containerFaults,
@@ -63,7 +63,7 @@ const kinds: readonly Kind[] = [
 /** The names of the levels in an id. */
 const LEVELS = ['easy', 'medium', 'hard'];
 
-const kindsOf = (level?: number): Kind[] => kinds.filter((kind) => level === undefined || kind.level === level);
+const kindsOf = (level?: number): IncidentKind[] => kinds.filter((kind) => level === undefined || kind.level === level);
 
 /** Returns the ids of all kinds of incident. */
 export function incidentKinds(): readonly string[] {
@@ -73,13 +73,13 @@ export function incidentKinds(): readonly string[] {
 /** Returns the incident with this number, optionally restricted to one level. */
 export function incident(number: number, level?: number): Incident {
   const rng = new Rng(number);
-  const kind = rng.of(kindsOf(level));
-  const exercise = kind.draw(rng);
-  const { falseLeads: suitable, oddHost, host = 'node1' } = exercise;
-  const lead = suitable ? falseLeads[rng.of(suitable)](oddHost ?? host) : null;
+  const kind = rng.pick(kindsOf(level));
+  const exercise = kind.generate(rng);
+  const { falseLeads: suitableLeads, falseLeadHost: oddHost, host = 'node1' } = exercise;
+  const lead = suitableLeads ? falseLeads[rng.pick(suitableLeads)](oddHost ?? host) : null;
   const id = level === undefined ? `incident-${number}` : `incident-${number}-${LEVELS[level - 1]}`;
-  const drawn = lessonOf(id, number, kind, lead ? withSurroundings(exercise, lead) : exercise, lead);
-  return { ...drawn, start: { ...drawn.start, standIns: [] } };
+  const generated = lessonOf(id, number, kind, lead ? withDistractions(exercise, lead) : exercise, lead);
+  return { ...generated, start: { ...generated.start, standIns: [] } };
 }
 
 /** Returns an incident of one kind, without other services or a false lead, as old links and sessions expect. */
@@ -90,8 +90,8 @@ export function plainIncident(kindId: string, number: number): Incident {
   const rng = new Rng(number);
   // Skips the random number with which `incident` chooses the kind.
   rng.below(1000);
-  const drawn = lessonOf(`incident-${number}-${position + 1}`, number, kind, kind.draw(rng), null);
-  return { ...drawn, formerId: `incident-${number}-${kindId}` };
+  const generated = lessonOf(`incident-${number}-${position + 1}`, number, kind, kind.generate(rng), null);
+  return { ...generated, formerId: `incident-${number}-${kindId}` };
 }
 
 /**
@@ -108,27 +108,33 @@ export function incidentWithId(id: string): Incident | undefined {
   return kind && plainIncident(kind.id, number);
 }
 
-function withSurroundings(exercise: Exercise, lead: FalseLead): Exercise {
+function withDistractions(exercise: Exercise, lead: FalseLead): Exercise {
   const { cluster, setup, goals, solution, createsSwarm, assess } = exercise;
-  const surroundings = [DEPLOY_OTHERS, 'wait 15', ...lead.setup];
-  const chased: Rule = { on: lead.removal, is: 'unneeded', why: t`The false lead needed no repair.` };
+  const surroundings = [DEPLOY_INTRANET, 'wait 15', ...lead.setup];
+  const falseLeadRule: ReviewRule = { on: lead.removal, is: 'unneeded', why: t`The false lead needed no repair.` };
   return {
     ...exercise,
-    cluster: { ...cluster, files: { ...cluster.files, ...OTHER_FILES } },
+    cluster: { ...cluster, files: { ...cluster.files, ...INTRANET_FILES } },
     setup: createsSwarm ? [...setup, ...surroundings] : [...surroundings, ...setup],
-    goals: [...goals, othersRun],
+    goals: [...goals, intranetRunsGoal],
     ...(createsSwarm && {
       reminder: t`The stack \`intranet\` was deployed from \`intranet.yaml\` on node1. A new swarm starts without it.`,
-      solution: [...solution, DEPLOY_OTHERS],
+      solution: [...solution, DEPLOY_INTRANET],
     }),
     assess(outcome) {
       const { remains, rules } = assess(outcome);
-      return { remains, rules: [...rules, chased] };
+      return { remains, rules: [...rules, falseLeadRule] };
     },
   };
 }
 
-function lessonOf(id: string, number: number, kind: Kind, exercise: Exercise, falseLead: FalseLead | null): Incident {
+function lessonOf(
+  id: string,
+  number: number,
+  kind: IncidentKind,
+  exercise: Exercise,
+  falseLead: FalseLead | null,
+): Incident {
   const { level } = kind;
   const title = t`Troubleshooting ${number}`;
   const rules = pointRules(level);
@@ -156,10 +162,10 @@ function lessonOf(id: string, number: number, kind: Kind, exercise: Exercise, fa
 /** Returns the day's incident number, which is the same for everybody. */
 export function incidentOfDay(unixMs: number): number {
   const day = Math.floor(unixMs / 86_400_000);
-  return new Rng(day).below(INCIDENTS);
+  return new Rng(day).below(INCIDENT_COUNT);
 }
 
-const inline = (text: string): Text => piecesOf(text).filter((piece) => piece.kind !== 'move');
+const inline = (text: string): Text => splitParagraph(text).filter((piece) => piece.kind !== 'move');
 const paragraph = (text: string): Block => ({ kind: 'paragraph', text: inline(text) });
 
 function pointRules(level: number): Record<'diagnosis' | 'repair', Block[]> {
@@ -205,7 +211,7 @@ function repair(exercise: Exercise, rules: Block[]): Step {
       paragraph(t`The views now show everything again. Repair the swarm with the terminal or the buttons.`),
       ...(reminder ? [paragraph(reminder)] : []),
       ...rules,
-      ...(buttons ? [{ kind: 'buttons', moves: buttons.map(moveOf) } as const] : []),
+      ...(buttons ? [{ kind: 'buttons', moves: buttons.map(parseMove) } as const] : []),
     ],
     goals,
     hints,
@@ -216,7 +222,7 @@ function repair(exercise: Exercise, rules: Block[]): Step {
 }
 
 function debrief({ debrief: paragraphs, findings }: Exercise, lead: FalseLead | null): Step {
-  const harmless = lead?.harmless;
+  const harmless = lead?.explanation;
   const items = findings.map(([host, command, output]) => inline(t`\`${command}\` on ${host} showed \`${output}\`.`));
   return {
     title: t`What happened`,

@@ -2,16 +2,16 @@
 import type { LessonCluster } from '../../content/scenarios/lesson-scenario.ts';
 import type { Goal, Hint } from '../format/lesson.ts';
 import type { CauseId } from './causes.ts';
-import type { Assessment, Outcome } from './review.ts';
+import type { FalseLeadId } from './false-leads.ts';
+import type { Assessment, RepairedCluster } from './review.ts';
 import type { Rng } from './rng.ts';
-import type { FalseLeadId } from './surroundings.ts';
 
-export interface Kind {
+export interface IncidentKind {
   id: string;
   /** 1 to 3. */
   level: number;
   /** Generates one exercise of this kind, with random names and nodes. */
-  draw(rng: Rng): Exercise;
+  generate(rng: Rng): Exercise;
 }
 
 export interface Exercise {
@@ -26,7 +26,7 @@ export interface Exercise {
   causes: readonly [CauseId, ...CauseId[]];
   /** The first hint, which says where to look. The commands of `findings` follow it. */
   clue: string;
-  findings: readonly Finding[];
+  findings: readonly Evidence[];
   /** The repair step's reminder of any resources that the report mentioned. */
   reminder?: string;
   /** A hint for the repair. */
@@ -42,11 +42,11 @@ export interface Exercise {
   /** Mistakes and cheats, none of which may meet the goals. */
   wrong: readonly (readonly string[])[];
   /** Judges the learner's own fix. */
-  assess(outcome: Outcome): Assessment;
+  assess(outcome: RepairedCluster): Assessment;
   /** The harmless anomalies (`false-leads.ts`) of which one is added, together with other services. */
   falseLeads?: readonly FalseLeadId[];
   /** The host that gets the false lead. The default is the one whose terminal opens. */
-  oddHost?: string;
+  falseLeadHost?: string;
   /** The setup creates the swarm, and the solution creates it again, without its services. */
   createsSwarm?: true;
   /** The explanation of the fault and of Swarm's behaviour. */
@@ -54,7 +54,7 @@ export interface Exercise {
 }
 
 /** A command that leads to the cause, and the part of its output that matters. */
-export type Finding = readonly [host: string, command: string, output: string];
+export type Evidence = readonly [host: string, command: string, output: string];
 
 export const SERVICE_NAMES = ['shop', 'orders', 'mail', 'search', 'blog', 'tickets'];
 export const FIVE_NODES = { managers: 3, workers: 2 };

@@ -5,18 +5,18 @@
 import { cached } from '../../lib/cached.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 
-export function maskSnapshot(truth: Snapshot): Snapshot {
-  const { now, epochMs, seed, eventCount, error } = truth;
+export function maskSnapshot(unmasked: Snapshot): Snapshot {
+  const { now, epochMs, seed, eventCount, error } = unmasked;
   return {
     now,
     epochMs,
     seed,
     eventCount,
     error,
-    machines: maskMachines(truth.machines),
-    nodes: maskNodes(truth.nodes),
-    services: maskServices(truth.services),
-    tasks: maskTasks(truth.tasks),
+    machines: maskMachines(unmasked.machines),
+    nodes: maskNodes(unmasked.nodes),
+    services: maskServices(unmasked.services),
+    tasks: maskTasks(unmasked.tasks),
     messages: NO_MESSAGES,
     quorum: null,
   };

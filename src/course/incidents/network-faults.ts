@@ -2,14 +2,14 @@
 import { t } from '@lingui/core/macro';
 import { web } from '../../content/scenarios/lesson-scenario.ts';
 import { subnetsOverlap } from '../../lib/subnets.ts';
-import { answers, runs, specHas, staysUp } from './goals.ts';
-import { FIVE_NODES, type Kind, SERVICE_NAMES } from './kind.ts';
+import { answersGoal, runsGoal, specHas, staysUpGoal } from './goals.ts';
+import { FIVE_NODES, type IncidentKind, SERVICE_NAMES } from './kind.ts';
 
-export const networkFaults: readonly Kind[] = [
+export const networkFaults: readonly IncidentKind[] = [
   {
     id: 'advertise-address',
     level: 2,
-    draw(rng) {
+    generate(rng) {
       const address = `10.${8 + rng.below(4)}.0.1`;
       return {
         cluster: { blank: 2 },
@@ -43,7 +43,7 @@ export const networkFaults: readonly Kind[] = [
           ['node2: docker swarm init --advertise-addr 192.168.99.102'],
           ['node2: docker swarm join --token {{worker-token}} 192.168.99.101:2377'],
         ],
-        assess({ values, did }) {
+        assess({ values, hasChange: did }) {
           const isMoved = values('swarm', 'advertise-addr').every((one) => !one.startsWith(`${address}:`));
           return {
             remains: !isMoved && t`node1 still advertises ${address}, so every new node needs a route to it.`,
@@ -71,8 +71,8 @@ export const networkFaults: readonly Kind[] = [
   {
     id: 'data-port-closed',
     level: 3,
-    draw(rng) {
-      const node = rng.of(['node3', 'node4', 'node5']);
+    generate(rng) {
+      const node = rng.pick(['node3', 'node4', 'node5']);
       return {
         cluster: { ...FIVE_NODES, services: [web(5)] },
         setup: ['wait 4', `!port-close ${node} 4789/udp`, 'wait 5'],
@@ -85,7 +85,7 @@ export const networkFaults: readonly Kind[] = [
         ],
         remedy: t`Delete the rule on ${node} with \`sudo iptables -D\`, or unblock the port in the node's menu.`,
         goals: [
-          runs('web', 5, 'nginx'),
+          runsGoal('web', 5, 'nginx'),
           {
             say: t`Ten requests in a row succeed on node1, and ten on ${node}`,
             check: { all: ['node1', node].map((host) => ({ request: `http://${host}/`, by: 'web', times: 10 })) },
@@ -106,7 +106,7 @@ export const networkFaults: readonly Kind[] = [
           ],
         }),
         falseLeads: ['second-address', 'old-kill', 'old-rollback'],
-        oddHost: 'node2',
+        falseLeadHost: 'node2',
         debrief: [
           t`A firewall on ${node} dropped port 4789/udp, which carries all overlay traffic as VXLAN. Heartbeats and gossip use other ports, so the node stayed Ready and its task kept its share of the requests.`,
         ],
@@ -116,9 +116,9 @@ export const networkFaults: readonly Kind[] = [
   {
     id: 'mtu-mismatch',
     level: 3,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
-      const node = rng.of(['node2', 'node3']);
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
+      const node = rng.pick(['node2', 'node3']);
       return {
         cluster: { managers: 1, workers: 2 },
         setup: [
@@ -136,8 +136,8 @@ export const networkFaults: readonly Kind[] = [
         remedy: t`The other hosts use 1500. Set that on ${node} with \`sudo ip link set\`.`,
         goals: [
           { say: t`${node} accepts packets of 1500 bytes`, check: { machine: node, mtu: { min: 1500 } } },
-          runs(name, 1, 'nginx'),
-          answers(name, 80),
+          runsGoal(name, 1, 'nginx'),
+          answersGoal(name, 80),
         ],
         solution: [`${node}: sudo ip link set eth0 mtu 1500`],
         wrong: [
@@ -160,7 +160,7 @@ export const networkFaults: readonly Kind[] = [
           ],
         }),
         falseLeads: ['telnet-rule', 'second-address'],
-        oddHost: node,
+        falseLeadHost: node,
         debrief: [
           t`The MTU, the size of the largest packet, was 1400 on ${node}. Overlay networks assume 1500, so full packets were lost while small ones, such as heartbeats, arrived.`,
           t`Where the MTU cannot be raised, create the overlay networks with a lower \`com.docker.network.driver.mtu\`.`,
@@ -171,8 +171,8 @@ export const networkFaults: readonly Kind[] = [
   {
     id: 'idle-timeout',
     level: 3,
-    draw(rng) {
-      const name = rng.of(['reports', 'billing', 'backup']);
+    generate(rng) {
+      const name = rng.pick(['reports', 'billing', 'backup']);
       return {
         cluster: { managers: 1 },
         setup: [
@@ -207,7 +207,7 @@ export const networkFaults: readonly Kind[] = [
               ],
             },
           },
-          staysUp(name, 'redis', 1000),
+          staysUpGoal(name, 'redis', 1000),
         ],
         solution: [`node1: docker service update --sysctl-add net.ipv4.tcp_keepalive_time=600 ${name}`, 'wait 1020'],
         wrong: [
@@ -243,8 +243,8 @@ export const networkFaults: readonly Kind[] = [
   {
     id: 'subnet-overlap',
     level: 3,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
       return {
         cluster: { managers: 1, workers: 1, blank: 1 },
         setup: [
@@ -262,7 +262,7 @@ export const networkFaults: readonly Kind[] = [
         ],
         remedy: t`A subnet cannot be changed. Create another overlay network, and attach the service to it instead, with \`--network-add\` and \`--network-rm\`.`,
         goals: [
-          staysUp(name, 'alpine', 15),
+          staysUpGoal(name, 'alpine', 15),
           {
             say: t`\`${name}\` still runs its loop, which exits if 192.168.99.103 does not answer`,
             check: {

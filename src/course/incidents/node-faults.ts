@@ -1,25 +1,25 @@
 /** Troubleshooting exercises (see `kind.ts`) whose cause is the state of a node or of the managers. */
 import { t } from '@lingui/core/macro';
 import { web } from '../../content/scenarios/lesson-scenario.ts';
-import { listOf } from '../../diagnosis/words/wording.ts';
-import { runs, specHas } from './goals.ts';
-import { FIVE_NODES, type Finding, type Kind, SERVICE_NAMES } from './kind.ts';
+import { shortList } from '../../diagnosis/words/wording.ts';
+import { runsGoal, specHas } from './goals.ts';
+import { type Evidence, FIVE_NODES, type IncidentKind, SERVICE_NAMES } from './kind.ts';
 import { isSwitchedOn, isUp } from './review.ts';
 
-export const nodeFaults: readonly Kind[] = [
+export const nodeFaults: readonly IncidentKind[] = [
   {
     id: 'machine-off',
     level: 1,
-    draw(rng) {
-      const node = rng.of(['node4', 'node5']);
-      const [fault, repair, happened] = rng.of([
+    generate(rng) {
+      const node = rng.pick(['node4', 'node5']);
+      const [fault, repair, happened] = rng.pick([
         ['power-off', 'power-on', t`${node} was powered off.`],
         ['daemon-stop', 'daemon-start', t`The Docker daemon on ${node} was stopped.`],
         ['cable-cut', 'cable-mend', t`${node} was disconnected from the network.`],
       ] as const);
       const isDaemon = fault === 'daemon-stop';
-      const ping: Finding = ['node1', `ping -c 1 ${node}`, '100% packet loss'];
-      const daemon: Finding = [node, 'systemctl status docker', 'inactive'];
+      const ping: Evidence = ['node1', `ping -c 1 ${node}`, '100% packet loss'];
+      const daemon: Evidence = [node, 'systemctl status docker', 'inactive'];
       return {
         cluster: { ...FIVE_NODES, services: [web(4)] },
         setup: [`!${fault} ${node}`, 'wait 30'],
@@ -39,7 +39,7 @@ export const nodeFaults: readonly Kind[] = [
               ],
             },
           },
-          runs('web', 4, 'nginx'),
+          runsGoal('web', 4, 'nginx'),
         ],
         solution: [`!${repair} ${node}`],
         wrong: [
@@ -69,8 +69,8 @@ export const nodeFaults: readonly Kind[] = [
   {
     id: 'drained',
     level: 2,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
       return {
         cluster: FIVE_NODES,
         setup: [
@@ -88,7 +88,7 @@ export const nodeFaults: readonly Kind[] = [
         ],
         remedy: t`\`docker node update --availability\` lets a node accept tasks again.`,
         goals: [
-          runs(name, 3, 'nginx'),
+          runsGoal(name, 3, 'nginx'),
           {
             say: t`\`${name}\` is still kept off the managers`,
             check: {
@@ -109,7 +109,7 @@ export const nodeFaults: readonly Kind[] = [
         ],
         assess({ values }) {
           const drained = ['node4', 'node5'].filter((node) => values(`node ${node}`, 'availability')[0] !== 'active');
-          const nodes = listOf(drained);
+          const nodes = shortList(drained);
           return {
             remains: drained.length > 0 && t`The swarm still cannot use ${nodes} for new tasks.`,
             rules: [
@@ -133,13 +133,13 @@ export const nodeFaults: readonly Kind[] = [
   {
     id: 'quorum-lost',
     level: 3,
-    draw(rng) {
-      const [one, two, survivor] = rng.of([
+    generate(rng) {
+      const [one, two, survivor] = rng.pick([
         ['node1', 'node2', 'node3'],
         ['node2', 'node3', 'node1'],
         ['node1', 'node3', 'node2'],
       ] as const);
-      const [fault, repair, cause] = rng.of([
+      const [fault, repair, cause] = rng.pick([
         ['power-off', 'power-on', 'host-down'],
         ['daemon-stop', 'daemon-start', 'daemon-stopped'],
       ] as const);
@@ -157,7 +157,7 @@ export const nodeFaults: readonly Kind[] = [
             say: t`The swarm has a leader, and still three managers`,
             check: { all: [{ leader: 'somebody' }, { managers: 3 }] },
           },
-          runs('web', 4, 'nginx'),
+          runsGoal('web', 4, 'nginx'),
         ],
         hints: [
           {
@@ -172,7 +172,7 @@ export const nodeFaults: readonly Kind[] = [
           [`${survivor}: sudo systemctl restart docker`],
         ],
         assess(outcome) {
-          const nodes = listOf([one, two].filter((node) => !isUp(outcome, node)));
+          const nodes = shortList([one, two].filter((node) => !isUp(outcome, node)));
           return {
             remains: nodes !== '' && t`With ${nodes} still down, the swarm tolerates no further manager failure.`,
             rules: [
@@ -192,8 +192,8 @@ export const nodeFaults: readonly Kind[] = [
   {
     id: 'backup-restore',
     level: 3,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
       return {
         cluster: { managers: 1, workers: 2 },
         setup: [
@@ -217,7 +217,7 @@ export const nodeFaults: readonly Kind[] = [
         commands: t`On node1, run \`sudo systemctl stop docker\`, then \`sudo tar -C /var/lib/docker -xf nightly.tar\`, then \`sudo systemctl start docker\`.`,
         goals: [
           { say: t`All three nodes are Ready`, check: { all: [{ leader: 'somebody' }, { nodes: 3, state: 'ready' }] } },
-          runs(name, 2, 'nginx'),
+          runsGoal(name, 2, 'nginx'),
         ],
         solution: [
           'node1: sudo systemctl stop docker',
@@ -229,7 +229,7 @@ export const nodeFaults: readonly Kind[] = [
           ['node1: docker swarm init', `node1: docker service create -d --name ${name} --replicas 2 nginx:1.26`],
           ['node1: sudo systemctl stop docker', 'node1: tar -xf nightly.tar', 'node1: sudo systemctl start docker'],
         ],
-        assess: ({ isOriginal, did }) => ({
+        assess: ({ isOriginal, hasChange: did }) => ({
           remains:
             !isOriginal('swarm') &&
             t`The data of the old swarm is still lost. Only what was created again by hand exists.`,
@@ -241,7 +241,7 @@ export const nodeFaults: readonly Kind[] = [
           ],
         }),
         falseLeads: ['telnet-rule', 'second-address'],
-        oddHost: 'node2',
+        falseLeadHost: 'node2',
         debrief: [
           t`\`/var/lib/docker/swarm\` was deleted on the only manager. It holds the Raft log and the keys, so node1 forgot the swarm, while the workers kept their containers running.`,
           t`Back up that directory while Docker is stopped. A backup from a swarm with several managers also needs \`docker swarm init --force-new-cluster\`.`,

@@ -10,7 +10,7 @@ import { t } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
 import type { Inventory } from '../../protocol/inventory.ts';
 import { changeText } from './change-text.ts';
-import { type Change, itemKey, keyOf } from './changes.ts';
+import { type Change, changeKey, itemKey } from './changes.ts';
 
 /** The changes between the report of an incident and the end of its repair. */
 export interface FixRecord {
@@ -20,19 +20,19 @@ export interface FixRecord {
 }
 
 /** Queries on the cluster after the repair. An item is named as by `itemKey`, such as `service web`. */
-export interface Outcome {
+export interface RepairedCluster {
   /** Returns no values if the item or the setting is missing. */
   values(item: string, setting: string): readonly string[];
   /** Returns true if the item exists and is older than the report. */
   isOriginal(item: string): boolean;
   /** Returns true if there is a change whose key matches this pattern. */
-  did(pattern: string): boolean;
+  hasChange(pattern: string): boolean;
 }
 
 /** How the review rates a change. `step` is neutral: a step on the way, which is neither praised nor blamed. */
 export type Judgement = 'fix' | 'workaround' | 'unneeded' | 'harmful' | 'step';
 
-export interface Rule {
+export interface ReviewRule {
   /** A regular expression for the whole key of a change. */
   on: string;
   is: Judgement;
@@ -45,7 +45,7 @@ export interface Assessment {
   /** Says what is left of the cause. It is false if nothing is. */
   remains: string | false;
   /** The first rule that applies judges a change. */
-  rules: readonly Rule[];
+  rules: readonly ReviewRule[];
 }
 
 export interface Review {
@@ -56,12 +56,12 @@ export interface Review {
 
 const ORDER: readonly Judgement[] = ['fix', 'workaround', 'step', 'harmful', 'unneeded'];
 
-const matches = (pattern: string, change: Change): boolean => new RegExp(`^(?:${pattern})$`).test(keyOf(change));
+const matches = (pattern: string, change: Change): boolean => new RegExp(`^(?:${pattern})$`).test(changeKey(change));
 
 export const isSwitchedOn = ({ added }: Change): boolean => added.length > 0;
-const isTakenAway = ({ added }: Change): boolean => added.length === 0;
+const addsNothing = ({ added }: Change): boolean => added.length === 0;
 
-const harms: readonly Rule[] = [
+const harmfulRules: readonly ReviewRule[] = [
   { on: 'service \\S+ removed', is: 'harmful', why: t`Nothing does its work now.` },
   {
     on: 'service \\S+ replicas',
@@ -69,8 +69,8 @@ const harms: readonly Rule[] = [
     when: ({ added, removed }) => Number(added[0]) < Number(removed[0]),
     why: t`Fewer tasks now do its work.`,
   },
-  { on: 'service \\S+ publish', is: 'harmful', when: isTakenAway, why: t`Its clients lose that port.` },
-  { on: 'service \\S+ mount', is: 'harmful', when: isTakenAway, why: t`Its tasks no longer see those files.` },
+  { on: 'service \\S+ publish', is: 'harmful', when: addsNothing, why: t`Its clients lose that port.` },
+  { on: 'service \\S+ mount', is: 'harmful', when: addsNothing, why: t`Its tasks no longer see those files.` },
   { on: 'volume \\S+ (removed|recreated)', is: 'harmful', why: t`Whatever it held is gone.` },
   {
     on: 'node \\S+ availability',
@@ -79,18 +79,18 @@ const harms: readonly Rule[] = [
     why: t`It gets no new tasks until someone activates it.`,
   },
   { on: 'node \\S+ removed|host \\S+ removed', is: 'harmful' },
-  { on: 'host \\S+ (power|daemon|cable)', is: 'harmful', when: isTakenAway, why: t`The swarm cannot use it now.` },
+  { on: 'host \\S+ (power|daemon|cable)', is: 'harmful', when: addsNothing, why: t`The swarm cannot use it now.` },
   { on: 'host \\S+ blocked', is: 'harmful', when: isSwitchedOn },
 ];
 
-export function reviewFix(assess: (outcome: Outcome) => Assessment, record: FixRecord): Review {
-  const { remains, rules } = assess(outcomeOf(record));
-  const applies = ({ is, when }: Rule, change: Change): boolean =>
+export function reviewFix(assess: (outcome: RepairedCluster) => Assessment, record: FixRecord): Review {
+  const { remains, rules } = assess(repairedClusterOf(record));
+  const applies = ({ is, when }: ReviewRule, change: Change): boolean =>
     when?.(change) ?? (is === 'fix' ? !remains : is !== 'workaround' || remains !== false);
   const judged = record.changes
     .map((change) => ({
       change,
-      rule: [...rules, ...harms].find((rule) => matches(rule.on, change) && applies(rule, change)),
+      rule: [...rules, ...harmfulRules].find((rule) => matches(rule.on, change) && applies(rule, change)),
     }))
     // A pull is usually a part of the diagnosis.
     .filter(({ change, rule }) => rule || change.what !== 'pulled');
@@ -121,16 +121,16 @@ function resultOf(remains: boolean, hasFix: boolean, hasWorkaround: boolean): Re
   return hasFix ? 'partial' : 'unexplained';
 }
 
-function outcomeOf({ began, changes, after }: FixRecord): Outcome {
+function repairedClusterOf({ began, changes, after }: FixRecord): RepairedCluster {
   const items = new Map(after.items.map((item) => [itemKey(item), item]));
   return {
     values: (item, setting) => items.get(item)?.settings[setting] ?? [],
     isOriginal: (item) => (items.get(item)?.createdAt ?? Number.POSITIVE_INFINITY) < began,
-    did: (pattern) => changes.some((change) => matches(pattern, change)),
+    hasChange: (pattern) => changes.some((change) => matches(pattern, change)),
   };
 }
 
 /** Returns true if the host has power, a running daemon and a network connection. */
-export function isUp({ values }: Outcome, host: string): boolean {
+export function isUp({ values }: RepairedCluster, host: string): boolean {
   return ['power', 'daemon', 'cable'].every((setting) => values(`host ${host}`, setting).length > 0);
 }

@@ -14,7 +14,7 @@ export class Rng {
     return ((mixed ^ (mixed >>> 14)) >>> 0) % count;
   }
 
-  of<Value>(values: readonly Value[]): Value {
+  pick<Value>(values: readonly Value[]): Value {
     return values[this.below(values.length)] as Value;
   }
 }

@@ -1,19 +1,19 @@
 /** Troubleshooting exercises (see `kind.ts`) in which tasks are not created, or not placed where they are expected. */
 import { t } from '@lingui/core/macro';
 import { web } from '../../content/scenarios/lesson-scenario.ts';
-import { answers, runs, specHas } from './goals.ts';
-import { FIVE_NODES, type Kind, SERVICE_NAMES } from './kind.ts';
+import { answersGoal, runsGoal, specHas } from './goals.ts';
+import { FIVE_NODES, type IncidentKind, SERVICE_NAMES } from './kind.ts';
 
 const MANAGERS = ['node1', 'node2', 'node3'];
 
 const readTheError = t`A task that never starts carries the reason in its ERROR column.`;
 
-export const schedulingFaults: readonly Kind[] = [
+export const schedulingFaults: readonly IncidentKind[] = [
   {
     id: 'scaled-to-zero',
     level: 1,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
       return {
         cluster: FIVE_NODES,
         setup: [
@@ -27,7 +27,7 @@ export const schedulingFaults: readonly Kind[] = [
         clue: t`Compare how many tasks are running with how many are desired.`,
         findings: [['node1', 'docker service ls', '0/0']],
         remedy: t`\`docker service scale\` sets the number of replicas.`,
-        goals: [runs(name, 2, 'nginx'), answers(name, 80)],
+        goals: [runsGoal(name, 2, 'nginx'), answersGoal(name, 80)],
         solution: [`node1: docker service scale ${name}=2`],
         wrong: [
           [`node1: docker service update -d --force ${name}`],
@@ -50,9 +50,9 @@ export const schedulingFaults: readonly Kind[] = [
   {
     id: 'label-missing',
     level: 1,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
-      const label = rng.of(['disk=ssd', 'zone=a', 'memory=large']);
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
+      const label = rng.pick(['disk=ssd', 'zone=a', 'memory=large']);
       const constraint = `node.labels.${label.replace('=', '==')}`;
       // A constraint ignores the case of a label's value.
       const isLabel = (one: string): boolean => one.toLowerCase() === label;
@@ -72,7 +72,7 @@ export const schedulingFaults: readonly Kind[] = [
         remedy: t`Give node4 or node5 the label \`${label}\` with \`docker node update --label-add\`.`,
         reminder: t`\`${name}\` needs the kind of node that \`${label}\` stands for. node4 and node5 are of that kind.`,
         goals: [
-          runs(name, 2, 'redis'),
+          runsGoal(name, 2, 'redis'),
           {
             say: t`\`${name}\` still requires the label, and runs on no node but node4 and node5`,
             check: {
@@ -112,8 +112,8 @@ export const schedulingFaults: readonly Kind[] = [
   {
     id: 'not-refilled',
     level: 2,
-    draw(rng) {
-      const node = rng.of(['node4', 'node5']);
+    generate(rng) {
+      const node = rng.pick(['node4', 'node5']);
       return {
         cluster: { ...FIVE_NODES, services: [web(8)] },
         setup: [
@@ -132,7 +132,7 @@ export const schedulingFaults: readonly Kind[] = [
         ],
         remedy: t`Only new tasks are scheduled. \`docker service update --force\` replaces the old ones.`,
         goals: [
-          runs('web', 8, 'nginx'),
+          runsGoal('web', 8, 'nginx'),
           {
             say: t`All five nodes run \`web\` tasks, and no update is in progress`,
             check: {
@@ -151,7 +151,7 @@ export const schedulingFaults: readonly Kind[] = [
           [`node1: docker service update -d --constraint-add node.hostname==${node} web`],
           ['node1: docker node update --availability drain node2'],
         ],
-        assess: ({ did }) => ({
+        assess: ({ hasChange: did }) => ({
           remains: false,
           rules: [
             { on: 'service web forced', is: 'fix', why: t`Swarm itself will not rebalance next time either.` },
@@ -165,7 +165,7 @@ export const schedulingFaults: readonly Kind[] = [
           ],
         }),
         falseLeads: ['gpu-monitor', 'idle-service', 'telnet-rule'],
-        oddHost: node,
+        falseLeadHost: node,
         debrief: [
           t`Nothing was broken. The drain replaced the tasks of ${node} with new ones on other nodes, and Swarm never stops a healthy task just to even out the load. Only new tasks go to the emptiest node.`,
         ],
@@ -175,9 +175,9 @@ export const schedulingFaults: readonly Kind[] = [
   {
     id: 'too-large',
     level: 2,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
-      const [flag, corrected] = rng.of([
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
+      const [flag, corrected] = rng.pick([
         ['--reserve-memory 500G', '--reserve-memory 200M'],
         ['--reserve-cpu 64', '--reserve-cpu 0.5'],
       ] as const);
@@ -192,14 +192,14 @@ export const schedulingFaults: readonly Kind[] = [
           ['node1', `docker service inspect --pretty ${name}`, 'Reservations:'],
         ],
         remedy: t`Lower the reservation with \`docker service update\`. \`docker node inspect --pretty\` shows what a node has.`,
-        goals: [runs(name, 2, 'nginx')],
+        goals: [runsGoal(name, 2, 'nginx')],
         solution: [`node1: docker service update ${corrected} ${name}`],
         wrong: [
           [`node1: docker service scale -d ${name}=0`],
           [`node1: docker service update -d ${corrected.replace('reserve', 'limit')} ${name}`],
           [`node1: docker service rm ${name}`, `node1: docker service create -d --name ${name} --replicas 2 redis:7`],
         ],
-        assess({ did }) {
+        assess({ hasChange: did }) {
           const reservation = `service ${name} ${flag.slice(2).split(' ')[0]}`;
           return {
             remains: !did(reservation) && t`The reservation is still more than any of the five nodes has.`,
@@ -225,8 +225,8 @@ export const schedulingFaults: readonly Kind[] = [
   {
     id: 'host-ports',
     level: 3,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
       const replicas = 6 + rng.below(3);
       return {
         cluster: FIVE_NODES,
@@ -240,14 +240,14 @@ export const schedulingFaults: readonly Kind[] = [
         findings: [['node1', `docker service ps --no-trunc ${name}`, 'host-mode port already in use on 5 nodes']],
         remedy: t`Publish port 8080 through the routing mesh instead, with \`--publish-rm\` and \`--publish-add\`.`,
         goals: [
-          runs(name, replicas, 'nginx'),
+          runsGoal(name, replicas, 'nginx'),
           {
-            ...answers(name, 8080),
+            ...answersGoal(name, 8080),
             check: {
               all: [
                 { service: name, port: 8080 },
                 { not: { service: name, update: 'updating' } },
-                answers(name, 8080).check,
+                answersGoal(name, 8080).check,
               ],
             },
           },

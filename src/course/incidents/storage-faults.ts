@@ -1,8 +1,8 @@
 /** Troubleshooting exercises (see `kind.ts`) about bind mounts, volumes and configs. */
 import { t } from '@lingui/core/macro';
 import type { Check } from '../format/check.ts';
-import { inTrial, runs } from './goals.ts';
-import { type Kind, SERVICE_NAMES } from './kind.ts';
+import { afterActions, runsGoal } from './goals.ts';
+import { type IncidentKind, SERVICE_NAMES } from './kind.ts';
 import { isSwitchedOn } from './review.ts';
 
 const STACK_FILE = `services:
@@ -20,13 +20,13 @@ configs:
 
 const DATA_REMOVED: Check = { happened: 'volume.removed', on: 'node2', where: { volume: 'data' } };
 
-export const storageFaults: readonly Kind[] = [
+export const storageFaults: readonly IncidentKind[] = [
   {
     id: 'bind-source',
     level: 1,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
-      const [node, other] = rng.of([
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
+      const [node, other] = rng.pick([
         ['node2', 'node3'],
         ['node3', 'node2'],
       ] as const);
@@ -47,7 +47,7 @@ export const storageFaults: readonly Kind[] = [
         ],
         remedy: t`Create \`/srv/uploads\` on ${node}. Swarm keeps retrying by itself.`,
         goals: [
-          runs(name, 3, 'nginx'),
+          runsGoal(name, 3, 'nginx'),
           {
             say: t`One of them runs on ${node}`,
             check: { tasks: name, on: node, state: 'running', count: { min: 1 } },
@@ -79,8 +79,8 @@ export const storageFaults: readonly Kind[] = [
   {
     id: 'immutable-config',
     level: 2,
-    draw(rng) {
-      const name = rng.of(SERVICE_NAMES);
+    generate(rng) {
+      const name = rng.pick(SERVICE_NAMES);
       const service = `${name}_web`;
       const deploy = `docker stack deploy -d -c stack.yaml ${name}`;
       const servesNewPage: Check = { request: 'http://node1/', by: service, contains: 'Open again' };
@@ -98,13 +98,13 @@ export const storageFaults: readonly Kind[] = [
         findings: [['node1', deploy, 'only updates to Labels are allowed']],
         remedy: t`Give the config a new \`name\` in \`stack.yaml\`, and deploy again.`,
         goals: [
-          runs(service, 1, 'nginx'),
+          runsGoal(service, 1, 'nginx'),
           {
             say: t`Port 80 serves the new page, also after the task is replaced`,
             check: {
               all: [
                 servesNewPage,
-                inTrial([`node1: docker service update -d --force ${service}`, 'wait 25'], servesNewPage),
+                afterActions([`node1: docker service update -d --force ${service}`, 'wait 25'], servesNewPage),
               ],
             },
           },
@@ -127,7 +127,7 @@ export const storageFaults: readonly Kind[] = [
             ),
           ],
         ],
-        assess: ({ values, did }) => ({
+        assess: ({ values, hasChange: did }) => ({
           remains: false,
           rules: [
             {
@@ -151,7 +151,7 @@ export const storageFaults: readonly Kind[] = [
   {
     id: 'volume-left-behind',
     level: 3,
-    draw: () => ({
+    generate: () => ({
       cluster: { managers: 1, workers: 2 },
       setup: [
         'node1: docker service create -d --name db -e POSTGRES_PASSWORD=x --mount type=volume,source=data,target=/var/lib/postgresql/data --constraint node.hostname!=node1 --constraint node.hostname!=node3 postgres:15',

@@ -9,7 +9,7 @@ import { cleanPastedText } from '../../stacks/docker-output/pasted-text.ts';
 import { isSheet, splitFrontMatter } from '../sheets/is-sheet.ts';
 import { inReadingOrder, MAX_PAGES, readScenarioIndex } from '../sheets/tutorial-pages.ts';
 
-export type Kind =
+export type ContentKind =
   | 'cluster'
   /** A link to a Swarmscope page, wherever that is hosted. */
   | 'link'
@@ -28,7 +28,7 @@ export type Kind =
   | 'progress';
 
 export interface Recognised {
-  kind: Kind;
+  kind: ContentKind;
   /** Empty for pasted text, and for what several files make up. */
   path: string;
   text: string;
@@ -37,7 +37,7 @@ export interface Recognised {
 }
 
 /** The marker of each JSON format. Containers come first, because a result holds lessons and clusters. */
-const JSON_MARKS: readonly (readonly [Kind, RegExp])[] = [
+const JSON_MARKERS: readonly (readonly [ContentKind, RegExp])[] = [
   ['results', /"swarmscopeResult"\s*:/],
   ['progress', /"swarmscopeProgress"\s*:/],
   ['lesson', /"swarmscopeLesson"\s*:/],
@@ -48,22 +48,22 @@ const PAGE_QUERY =
   /^([^?]*(\/|\.html)|https?:\/\/[^/?]+)?\?(.*&)?(lesson|sheet|homework|talk|scene|compare|start|stack)=/;
 const ADDRESS = /^(\w+:\/\/|\.{0,2}\/|[\w-]+(\.[\w-]+)+(:\d+)?\/)|\.(ya?ml|md|markdown|txt|json)$/i;
 /** Matches the output of `docker inspect`, `--format json` and `--pretty`. */
-const INSPECTED = /["“](TaskTemplate|Availability|Replicas)["”]\s*:|^[ \t]*(Service Mode|Joined at):/m;
+const INSPECT_OUTPUT = /["“](TaskTemplate|Availability|Replicas)["”]\s*:|^[ \t]*(Service Mode|Joined at):/m;
 /** Matches a docker command that changes something, which suggests a tutorial and not a listing. */
-const INSTRUCTION = /\bdocker(-machine|-compose)? (?!(\w+ )?(ls|list|ps|inspect|info|version|services)\b)[a-z]/;
+const CHANGING_COMMAND = /\bdocker(-machine|-compose)? (?!(\w+ )?(ls|list|ps|inspect|info|version|services)\b)[a-z]/;
 const FENCE = /^ *(```|~~~)/m;
 
 export const isMarkdownName = (name: string): boolean => /\.(md|mdx|markdown)$/i.test(name);
 export const isYamlName = (name: string): boolean => /\.ya?ml$/i.test(name);
 
 /** Returns the possible formats, the likeliest first. With several, the user chooses. Pasted text has no name. */
-export function recognise(given: string, name = ''): Kind[] {
+export function recognise(given: string, name = ''): ContentKind[] {
   const text = bareJson(cleanPastedText(given));
   const trimmed = text.trim();
   if (trimmed === '') return [];
   const isJson = /^(\{(?![%{:])|\[\s*[{"])/.test(trimmed);
-  const own = isJson ? JSON_MARKS.find(([, mark]) => mark.test(trimmed))?.[0] : markdownFormat(text);
-  if (own) return [own];
+  const nativeFormat = isJson ? JSON_MARKERS.find(([, mark]) => mark.test(trimmed))?.[0] : markdownFormat(text);
+  if (nativeFormat) return [nativeFormat];
   if (isJson && readScenarioIndex(text)) return ['sheet'];
   if (!isJson && linkIn(text)) return ['link'];
   if (!isJson && !name && trimmed.split(/\s+/).every((word) => ADDRESS.test(word))) return ['address'];
@@ -87,7 +87,7 @@ export function bareJson(text: string): string {
   return inner.startsWith('{') && !FENCE.test(inner) ? inner : text;
 }
 
-function markdownFormat(text: string): Kind | undefined {
+function markdownFormat(text: string): ContentKind | undefined {
   if (isSheet(text)) return undefined;
   const { front } = splitFrontMatter(text);
   if (/^(assignment|lessons) *:/m.test(front) || /^swarmscopeAssignment *:/m.test(text)) return 'assignment';
@@ -102,11 +102,11 @@ function isOtherJson(text: string): boolean {
 }
 
 const describesSwarm = (text: string): boolean =>
-  INSPECTED.test(text) || text.split('\n').some((line) => objectOfRow(line) !== null);
+  INSPECT_OUTPUT.test(text) || text.split('\n').some((line) => objectOfRow(line) !== null);
 
 /** Decides between data and a tutorial that quotes such data. `around` is the text outside the stack file. */
-function dataOrSheet(data: Kind, text: string, around: string, name: string): Kind[] {
-  const count = (lines: readonly string[]): number => lines.filter((line) => INSTRUCTION.test(line)).length;
+function dataOrSheet(data: ContentKind, text: string, around: string, name: string): ContentKind[] {
+  const count = (lines: readonly string[]): number => lines.filter((line) => CHANGING_COMMAND.test(line)).length;
   // Without fences, the prose after a stack file counts as part of it. Its own commands are indented or in comments.
   const instructions = Math.max(count(around.split('\n')), count(text.match(/^[^\s#].*/gm) ?? []));
   const hasHeading = /^#+ (?!docker )\S/m.test(around);
@@ -148,7 +148,7 @@ const isProse = ({ path }: Recognised): boolean => isMarkdownName(path) || /\.tx
 /** Returns all that can be opened among several files. Stack files count as one, and so do the parts of a swarm. */
 export function recogniseFolder(files: Readonly<Record<string, string>>): Recognised[] {
   const all = recogniseEach(files);
-  const of = (...kinds: Kind[]): Recognised[] => all.filter(({ kind }) => kinds.includes(kind));
+  const of = (...kinds: ContentKind[]): Recognised[] => all.filter(({ kind }) => kinds.includes(kind));
   // Source code and settings can look like any of these, so here the name counts too.
   const stacks = of('stack').filter(
     ({ path, text }) => /\.(ya?ml|json)$/i.test(path) && (composeText(text) || /compose|stack/i.test(path)),
@@ -163,7 +163,7 @@ export function recogniseFolder(files: Readonly<Record<string, string>>): Recogn
   const texts = of('sheet').filter(isProse);
   const sheets = texts.filter(
     ({ path, text }) =>
-      (texts.length === 1 && isMarkdownName(path)) || /^readme\./i.test(path) || INSTRUCTION.test(text),
+      (texts.length === 1 && isMarkdownName(path)) || /^readme\./i.test(path) || CHANGING_COMMAND.test(text),
   );
   const tutorial = wholeTutorial(texts, files);
   // Pages that each create a swarm may be separate labs.
@@ -183,7 +183,7 @@ const NOT_A_PAGE = /(^|\/)(\.|(licen[cs]e|changelog|contributing|code_of_conduct
 /** Returns the files that make up one tutorial, or none unless several have commands. */
 function tutorialPages(texts: readonly Recognised[]): Recognised[] {
   const pages = texts.filter(
-    ({ path, text }) => (isMarkdownName(path) || INSTRUCTION.test(text)) && !NOT_A_PAGE.test(path),
+    ({ path, text }) => (isMarkdownName(path) || CHANGING_COMMAND.test(text)) && !NOT_A_PAGE.test(path),
   );
   return pages.filter(({ text }) => /\bdocker[ -][a-z]/.test(text)).length < 2 ? [] : pages;
 }

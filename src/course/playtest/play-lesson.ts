@@ -7,8 +7,8 @@ import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import { openCluster } from '../challenges/prepare-challenge.ts';
 import { type Lesson, type Step, solutionOf } from '../format/lesson.ts';
 import type { ActionBlock, StepPart } from '../format/markdown/part-line.ts';
-import { type Move, moveOf } from '../format/move.ts';
-import { foulText } from '../format/puzzle-rules.ts';
+import { type Move, parseMove } from '../format/move.ts';
+import { violationText } from '../format/puzzle-rules.ts';
 import { ImpossibleMove } from '../trials/move-player.ts';
 import { isMessage } from '../trials/trials.ts';
 import { StepPlayer } from './step-player.ts';
@@ -22,8 +22,8 @@ const READING_SECONDS = 30;
  * `alternative` takes the second solution where there is one. `slow` reads each step first, which must not solve it.
  * `wrong` plays each `wrong` block on a copy of its step's start.
  */
-export const WAYS = ['solution', 'alternative', 'slow', 'wrong'] as const;
-export type Way = (typeof WAYS)[number];
+export const PLAY_MODES = ['solution', 'alternative', 'slow', 'wrong'] as const;
+export type PlayMode = (typeof PLAY_MODES)[number];
 
 interface PartProblem extends StepPart {
   text: string;
@@ -31,7 +31,7 @@ interface PartProblem extends StepPart {
   mayBeIntended?: boolean;
 }
 
-export interface Outcome {
+export interface PlayResult {
   /** `step` is the index of the step, or -1 for the setup. */
   problems: (PartProblem & { step: number })[];
   /** The steps' titles, and the commands with their output. */
@@ -41,10 +41,10 @@ export interface Outcome {
 /** Throws `Cancelled`, and `InvalidSessionError` if the lesson's saved cluster is damaged. */
 export async function playLesson(
   lesson: Lesson,
-  way: Way,
+  mode: PlayMode,
   platform: SandboxPlatform,
   isCancelled?: () => boolean,
-): Promise<Outcome> {
+): Promise<PlayResult> {
   const onProgress = (): void => {
     if (isCancelled?.()) throw new Cancelled();
   };
@@ -53,24 +53,24 @@ export async function playLesson(
     sandboxOf(travel.branch.world, start, files, platform),
     createYield(platform, isCancelled),
   );
-  const ofSetup = await playMoves(player, 'setup', lesson.setup?.map(moveOf));
-  const problems = ofSetup.map((problem) => ({ ...problem, step: -1 }));
+  const setupProblems = await playMoves(player, 'setup', lesson.setup?.map(parseMove));
+  const problems = setupProblems.map((problem) => ({ ...problem, step: -1 }));
   const wrongLog: string[] = [];
   const steps =
-    way === 'wrong' ? lesson.steps.slice(0, lesson.steps.findLastIndex(({ wrong }) => wrong) + 1) : lesson.steps;
+    mode === 'wrong' ? lesson.steps.slice(0, lesson.steps.findLastIndex(({ wrong }) => wrong) + 1) : lesson.steps;
   for (const [index, step] of steps.entries()) {
     player.log.push(`## ${step.title} (at ${Math.round(player.world.now / 1e6)} s)`);
-    const ofWrong = way === 'wrong' ? await tryWrongSolutions(player, step, wrongLog) : [];
-    const ofSolution = unlessIntended(await solveStep(player, step, way));
-    problems.push(...[...ofSolution, ...ofWrong].map((problem) => ({ ...problem, step: index })));
+    const wrongProblems = mode === 'wrong' ? await tryWrongSolutions(player, step, wrongLog) : [];
+    const solutionProblems = unlessIntended(await solveStep(player, step, mode));
+    problems.push(...[...solutionProblems, ...wrongProblems].map((problem) => ({ ...problem, step: index })));
   }
-  return { problems: unlessIntended(problems), log: way === 'wrong' ? wrongLog : player.log };
+  return { problems: unlessIntended(problems), log: mode === 'wrong' ? wrongLog : player.log };
 }
 
 const unlessIntended = <One extends PartProblem>(problems: One[]): One[] =>
   problems.every(({ mayBeIntended }) => mayBeIntended) ? [] : problems;
 
-export async function solveStep(player: StepPlayer, step: Step, way: Way): Promise<PartProblem[]> {
+export async function solveStep(player: StepPlayer, step: Step, mode: PlayMode): Promise<PartProblem[]> {
   const problems: PartProblem[] = [];
   player.watch(step);
   await player.runTrials();
@@ -82,10 +82,10 @@ export async function solveStep(player: StepPlayer, step: Step, way: Way): Promi
       block: 'solution',
       text: t`A puzzle must begin while messages are held. Add \`!raft-hold\` to the setup.`,
     });
-  problems.push(...(await playMoves(player, 'run', step.run?.map(moveOf))));
-  const alternative = way === 'alternative' ? step.alternative?.map(moveOf) : undefined;
+  problems.push(...(await playMoves(player, 'run', step.run?.map(parseMove))));
+  const alternative = mode === 'alternative' ? step.alternative?.map(parseMove) : undefined;
   const moves = alternative ?? solutionOf(step);
-  if (way === 'slow' && step.time !== 'paused') {
+  if (mode === 'slow' && step.time !== 'paused') {
     await player.pass(READING_SECONDS);
     if (step.goals && moves.some(({ kind }) => kind !== 'wait') && player.state.done)
       problems.push({ block: 'goals', text: t`The goals are met by waiting alone.` });
@@ -95,15 +95,15 @@ export async function solveStep(player: StepPlayer, step: Step, way: Way): Promi
   await player.runTrials('note');
   const { goals, seen = [] } = player.state;
   const unmet = step.goals.flatMap(({ say }, index): PartProblem[] =>
-    goals[index] ? [] : [{ block: 'goals', index, text: `${unmetText(say, way)} ${seen[index] ?? ''}`.trim() }],
+    goals[index] ? [] : [{ block: 'goals', index, text: `${unmetText(say, mode)} ${seen[index] ?? ''}`.trim() }],
   );
   if (unmet.length === 0) problems.push({ block: 'goals', text: t`The goals are not met in time.` });
   return [...problems, ...unmet];
 }
 
-function unmetText(goal: string, way: Way): string {
-  if (way === 'slow') return t`The solution does not meet the goal “${goal}” if the student reads slowly.`;
-  return way === 'alternative'
+function unmetText(goal: string, mode: PlayMode): string {
+  if (mode === 'slow') return t`The solution does not meet the goal “${goal}” if the student reads slowly.`;
+  return mode === 'alternative'
     ? t`The alternative does not meet the goal “${goal}”.`
     : t`The solution does not meet the goal “${goal}”.`;
 }
@@ -139,14 +139,14 @@ async function tryWrongSolutions(player: StepPlayer, step: Step, log: string[]):
 
 async function tryWrongSolution(player: StepPlayer, step: Step, moves: readonly string[]): Promise<string | null> {
   player.watch(step);
-  await playMoves(player, 'run', step.run?.map(moveOf));
-  const impossible = (await playMoves(player, 'do', moves.map(moveOf))).find(({ mayBeIntended }) => !mayBeIntended);
+  await playMoves(player, 'run', step.run?.map(parseMove));
+  const impossible = (await playMoves(player, 'do', moves.map(parseMove))).find(({ mayBeIntended }) => !mayBeIntended);
   if (impossible) return impossible.text;
   await player.passUntilDone(STEP_TIMEOUT_SECONDS);
   await player.runTrials('note');
   if (player.wasDone) return t`This wrong solution meets the goals.`;
   const { hint, foul, seen = [] } = player.state;
-  const feedback = [foul && foulText(foul), hint, ...seen].filter(Boolean);
+  const feedback = [foul && violationText(foul), hint, ...seen].filter(Boolean);
   player.log.push(...feedback.map((text) => `Feedback: ${text}`));
   return feedback.length > 0 ? null : t`This wrong solution gets no feedback. Add a hint with \`when\`.`;
 }

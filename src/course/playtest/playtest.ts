@@ -8,11 +8,11 @@ import { readLessonFile } from '../format/lesson-formats.ts';
 import { BadLesson, LessonMistake } from '../format/markdown/mistake.ts';
 import { lineOfPart } from '../format/markdown/part-line.ts';
 import { readAttempts, readSections } from '../format/markdown/read-markdown.ts';
-import { type Outcome, playLesson, WAYS, type Way } from './play-lesson.ts';
+import { PLAY_MODES, type PlayMode, type PlayResult, playLesson } from './play-lesson.ts';
 
 interface Options {
   isCancelled?: () => boolean;
-  onPlayed?: (lesson: Lesson, way: Way, outcome: Outcome) => void;
+  onPlayed?: (lesson: Lesson, mode: PlayMode, outcome: PlayResult) => void;
 }
 
 /** Returns the first problem of each goal, action and wrong solution, in the order of the file. Throws `Cancelled`. */
@@ -35,11 +35,11 @@ async function playAttempts(file: string, platform: SandboxPlatform, options: Op
   const found = new Map<string, LessonProblem>();
   for (const [attempt, lesson] of (isMarkdown ? readAttempts(file, '') : [first]).entries()) {
     const sections = isMarkdown ? readSections(file, attempt) : null;
-    const isWritten = (way: Way): boolean =>
-      way === 'solution' || way === 'slow' || lesson.steps.some((step) => step[way]);
-    for (const way of WAYS.filter(isWritten)) {
-      const outcome = await playLesson(lesson, way, platform, options.isCancelled);
-      options.onPlayed?.(lesson, way, outcome);
+    const appliesToLesson = (mode: PlayMode): boolean =>
+      mode === 'solution' || mode === 'slow' || lesson.steps.some((step) => step[mode]);
+    for (const mode of PLAY_MODES.filter(appliesToLesson)) {
+      const outcome = await playLesson(lesson, mode, platform, options.isCancelled);
+      options.onPlayed?.(lesson, mode, outcome);
       for (const problem of outcome.problems) {
         const step = lesson.steps[problem.step];
         const position = step?.position ?? problem.step;

@@ -9,9 +9,9 @@ import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import { openCluster } from '../challenges/prepare-challenge.ts';
 import type { Lesson, Step } from '../format/lesson.ts';
-import { type Move, moveOf } from '../format/move.ts';
+import { type Move, parseMove } from '../format/move.ts';
 import { readableSteps } from '../reading/readable.ts';
-import type { RecordedLesson, RecordedMoment, RecordedMove, RecordedStep } from '../reading/recorded-lesson.ts';
+import type { RecordedLesson, RecordedMove, RecordedStep, RunPosition } from '../reading/recorded-lesson.ts';
 import { requestToFollow } from '../steps/request-to-follow.ts';
 import { solveStep } from './play-lesson.ts';
 import { StepPlayer } from './step-player.ts';
@@ -29,7 +29,7 @@ export async function recordLesson(lesson: Lesson, platform: SandboxPlatform): P
   // No narration is recorded, because the embedded replay computes it when it opens the run.
   world.observer = null;
   const recorder = new Recorder(sandboxOf(world, start, files, platform, (input) => recording.note(world, input)));
-  for (const text of lesson.setup ?? []) await recorder.play(moveOf(text));
+  for (const text of lesson.setup ?? []) await recorder.play(parseMove(text));
   const steps: RecordedStep[] = [];
   for (const { number, isPlayed } of readableSteps(lesson))
     if (isPlayed) steps.push(await recorder.record(lesson.steps[number - 1]!, lesson.steps[number]));
@@ -38,7 +38,7 @@ export async function recordLesson(lesson: Lesson, platform: SandboxPlatform): P
 }
 
 class Recorder extends StepPlayer {
-  #moves: (RecordedMove & { after: RecordedMoment })[] = [];
+  #moves: (RecordedMove & { after: RunPosition })[] = [];
   /** When the goals were last evaluated during the current action. Null between actions. */
   #observedAt: Micros | null = null;
 
@@ -48,10 +48,10 @@ class Recorder extends StepPlayer {
     const problem = (await solveStep(this, { ...step, hints: [] }, 'solution')).find((one) => !one.mayBeIntended);
     if (problem) throw new Error(`${step.title}: ${problem.text}`);
     this.stepWatch = null;
-    const runsOn = !this.world.snapshot().raftHold && next?.time !== 'paused';
-    if (runsOn) await this.pass(LINGER_SECONDS);
+    const keepsRunning = !this.world.snapshot().raftHold && next?.time !== 'paused';
+    if (keepsRunning) await this.pass(LINGER_SECONDS);
     const ended = this.#moment;
-    if (runsOn) await this.pass(GAP_SECONDS);
+    if (keepsRunning) await this.pass(GAP_SECONDS);
     const opening = this.#moves.splice(0, step.run?.length ?? 0);
     const opened = opening.at(-1)?.after ?? began;
     const acted = this.#moves.at(-1)?.after ?? opened;
@@ -62,7 +62,7 @@ class Recorder extends StepPlayer {
 
   /** Fetches a page from a copy of the cluster, so that the replay shows no request that the text does not mention. */
   async #browse(url: string): Promise<RecordedStep['page']> {
-    const result = await this.fork().play(moveOf(`{{leader}}: curl -sSL '${url}'`));
+    const result = await this.fork().play(parseMove(`{{leader}}: curl -sSL '${url}'`));
     if (result?.exit !== 0) throw new Error(`${url} does not answer: ${result?.stderr}`);
     return { url, html: result.stdout };
   }
@@ -86,7 +86,7 @@ class Recorder extends StepPlayer {
     super.observe();
   }
 
-  get #moment(): RecordedMoment {
+  get #moment(): RunPosition {
     return { at: this.world.now, upTo: this.world.lastEventId };
   }
 }

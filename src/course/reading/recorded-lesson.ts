@@ -22,7 +22,7 @@ export interface RecordedStep {
   page?: { url: string; html: string };
   /** The request that the step follows. */
   request?: RequestRef;
-  moments: StepMoments;
+  moments: StepPositions;
 }
 
 export interface RecordedMove {
@@ -32,10 +32,10 @@ export interface RecordedMove {
 }
 
 /** A position in the run. Time stands still while Raft messages are held, so it includes the latest event's id. */
-export interface RecordedMoment {
+export interface RunPosition {
   at: Micros;
   upTo: EventId;
 }
 
 /** A step has `opened` after its own actions, `acted` after the learner's, and `ended` soon after its goals are met. */
-export type StepMoments = Record<'began' | 'opened' | 'acted' | 'ended', RecordedMoment>;
+export type StepPositions = Record<'began' | 'opened' | 'acted' | 'ended', RunPosition>;

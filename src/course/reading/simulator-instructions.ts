@@ -5,11 +5,11 @@
 import { t } from '@lingui/core/macro';
 import type { Block, Inline, Text } from '../format/blocks.ts';
 import { CONTROL_LABELS } from '../steps/control-labels.ts';
-import { PRESS } from '../steps/named-parts.ts';
+import { CLICK_VERBS } from '../steps/named-parts.ts';
 
 /** Matches an English or German word for operating a control. A false match only adds a link. */
 const GESTURE = new RegExp(
-  `(?<!\\p{L})((${PRESS})e?|[Dd]rag|[Hh]over|[Zz]iehe (am|an)|[Bb]utton|[Mm]en[uü]|Knopf|Schaltfläche|Rechtsklick)(?!\\p{L})`,
+  `(?<!\\p{L})((${CLICK_VERBS})e?|[Dd]rag|[Hh]over|[Zz]iehe (am|an)|[Bb]utton|[Mm]en[uü]|Knopf|Schaltfläche|Rechtsklick)(?!\\p{L})`,
   'u',
 );
 /** The labels of the controls that change the cluster or its time. Other labels are also terms, such as Raft. */
@@ -25,14 +25,14 @@ export function asExercise(blocks: readonly Block[], url: string): Block[] {
 }
 
 export function withInstructionsMarked(block: Block, url: string): Block {
-  const mark = (text: Text): Text => marked(text, url);
+  const mark = (text: Text): Text => withSimulatorLink(text, url);
   if (block.kind === 'paragraph' || block.kind === 'note') return { ...block, text: mark(block.text) };
   if (block.kind === 'list') return { ...block, items: block.items.map(mark) };
   return block.kind === 'table' ? { ...block, rows: block.rows.map((row) => row.map(mark)) } : block;
 }
 
 /** Puts the link before the first sentence that has a gesture or a control's label. */
-function marked(text: Text, url: string): Text {
+function withSimulatorLink(text: Text, url: string): Text {
   const pieces = text.flatMap((inline): Inline[] =>
     inline.kind === 'text' ? inline.text.split(/(?<=[.?!] )/).map((part) => ({ kind: 'text', text: part })) : [inline],
   );

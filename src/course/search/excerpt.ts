@@ -1,15 +1,15 @@
 /** Highlights the matching words of a passage for the list of search results. */
 import { stemsOf, WORD } from './words.ts';
 
-export interface Piece {
+export interface ExcerptPiece {
   text: string;
   isCode: boolean;
   isMatch: boolean;
 }
 
 /** Splits a text into code, prose and the words that have one of the stems. */
-export function piecesOf(text: string, stems: ReadonlySet<string>): Piece[] {
-  const pieces: Piece[] = [];
+export function highlightMatches(text: string, stems: ReadonlySet<string>): ExcerptPiece[] {
+  const pieces: ExcerptPiece[] = [];
   for (const [index, part] of text.split('`').entries())
     for (const word of part.split(new RegExp(`(${WORD.source})`, 'u')).filter(Boolean)) {
       const [isCode, isMatch] = [index % 2 === 1, stemsOf(word).some((stem) => stems.has(stem))];

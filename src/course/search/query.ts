@@ -1,8 +1,8 @@
 /** Parses a search query into concepts: one for each meaningful word, with its synonyms and completions as wordings. */
 import type { Scope } from './scopes.ts';
 import type { Spelling } from './spelling.ts';
-import { ASKS_FOR_COMMAND, ASKS_FOR_MEANING, COMPARING, SYNONYMS, TOPIC } from './vocabulary.ts';
-import { flagsOf, isFiller, stemOf, stemsOf, wordsOf } from './words.ts';
+import { ASKS_FOR_COMMAND, ASKS_FOR_MEANING, COMPARISON_WORDS, SYNONYMS, TOPIC_WORDS } from './vocabulary.ts';
+import { flagsOf, isStopWord, stemOf, stemsOf, wordsOf } from './words.ts';
 
 export interface Wording {
   /** The word stems of a phrase, which must be adjacent in the passage. */
@@ -28,16 +28,16 @@ const synonyms = SYNONYMS.map((line) =>
     .filter(({ length }) => length > 0),
 );
 const DOCKER = stemOf('docker');
-const topic = new Set(stemsOf(TOPIC));
+const topic = new Set(stemsOf(TOPIC_WORDS));
 
 /** `programs` are the names that begin with "docker", such as docker-machine, each as its stems between spaces. */
 export function conceptsOf(query: string, spelling: Spelling, programs: ReadonlySet<string>): Concept[] {
-  const typed = wordsOf(query).slice(0, MAX_WORDS);
-  const last = typed.at(-1) ?? '';
+  const queryWords = wordsOf(query).slice(0, MAX_WORDS);
+  const last = queryWords.at(-1) ?? '';
   const completions = last.length > 1 && !spelling.knows(last) ? spelling.completions(last) : [];
-  const all = typed
+  const all = queryWords
     .flatMap((word) => (word === last && completions[0]) || spelling.correct(word))
-    .flatMap((word) => (isFiller(word) ? [] : stemOf(word)));
+    .flatMap((word) => (isStopWord(word) ? [] : stemOf(word)));
   // Beside other words, "docker" says nothing, unless it begins a program's name. That name is one concept.
   const stems = all.flatMap((stem, at) => {
     const name = `${all[at - 1]} ${stem}`;
@@ -72,9 +72,9 @@ export function kindsAskedFor(query: string): Partial<Scope> {
 }
 
 /** Returns the stems before and after "vs" or "and", or nothing if the query does not have exactly two sides. */
-export function sidesOf(query: string): string[][] {
+export function comparedSides(query: string): string[][] {
   const sides = wordsOf(query)
     .join(' ')
-    .split(new RegExp(` (?:${wordsOf(COMPARING).join('|')}) `));
+    .split(new RegExp(` (?:${wordsOf(COMPARISON_WORDS).join('|')}) `));
   return sides.length === 2 ? sides.map((side) => stemsOf(side).filter((stem) => stem !== DOCKER)) : [];
 }

@@ -19,7 +19,7 @@ const SENTENCE_END = /[.;?!] |\n/;
 const BREAK = '|';
 
 /** Each field holds stems between spaces. `BREAK` separates the text's sentences. */
-export type Indexed = Record<'text' | 'title' | 'source' | 'keywords', string> & { id: number };
+export type IndexedPassage = Record<'text' | 'title' | 'source' | 'keywords', string> & { id: number };
 
 export interface Match {
   score: number;
@@ -29,7 +29,7 @@ export interface Match {
 
 type Candidate = Match & { passage: Passage };
 
-export function indexedOf({ kind, text, title, source, keywords, purpose }: Passage, id: number): Indexed {
+export function indexPassage({ kind, text, title, source, keywords, purpose }: Passage, id: number): IndexedPassage {
   const stems = (part = ''): string => ` ${[...stemsOf(part), ...flagsOf(part)].join(' ')} `;
   // A definition rarely repeats its term.
   const sentences = [text, purpose, kind === 'term' ? title : ''].join('\n').split(SENTENCE_END);
@@ -42,12 +42,12 @@ export function indexedOf({ kind, text, title, source, keywords, purpose }: Pass
   };
 }
 
-export function hasPhrase({ text, title, source, keywords }: Indexed, phrase: string): boolean {
+export function hasPhrase({ text, title, source, keywords }: IndexedPassage, phrase: string): boolean {
   return [text, title, source, keywords].some((field) => field.includes(` ${phrase} `));
 }
 
 /** Returns a score factor that rewards words in the query's order, and a term or command that the query names. */
-export function bonusOf(indexed: Indexed, kind: Passage['kind'], concepts: readonly Concept[]): number {
+export function proximityBonus(indexed: IndexedPassage, kind: Passage['kind'], concepts: readonly Concept[]): number {
   const pairs = concepts.slice(1).flatMap(({ stem, weight }, at) => {
     const before = concepts[at]!;
     return weight < 1 && before.weight < 1 ? [] : `${before.stem} ${stem}`;
@@ -63,14 +63,14 @@ export const byScore = (a: { score: number }, b: { score: number }): number => b
 export const weightOf = (some: Iterable<Concept>): number => [...some].reduce((sum, { weight }) => sum + weight, 0);
 
 /** Returns how much of the question one sentence holds, from 0 to 1. A definition's sentences are about its title. */
-function sentenceShare({ text, title }: Indexed, kind: Passage['kind'], concepts: readonly Concept[]): number {
-  const held = text.split(BREAK).map((sentence) => {
+function sentenceShare({ text, title }: IndexedPassage, kind: Passage['kind'], concepts: readonly Concept[]): number {
+  const sentenceWeights = text.split(BREAK).map((sentence) => {
     const whole = kind === 'term' || kind === 'command' ? title + sentence : sentence;
     const match = ({ wordings }: Concept): number =>
       wordings.find(({ stems }) => whole.includes(` ${stems.join(' ')} `))?.weight ?? 0;
     return concepts.reduce((sum, concept) => sum + concept.weight * match(concept), 0);
   });
-  return (Math.max(...held) / weightOf(concepts)) ** 2;
+  return (Math.max(...sentenceWeights) / weightOf(concepts)) ** 2;
 }
 
 /** Returns how much of the question a title is, from 0 to 1. A title that says more than the question gets 0. */
@@ -87,21 +87,21 @@ function titleShare(title: string, concepts: readonly Concept[]): number {
 }
 
 /** Returns the best passages, in the order in which they are shown. */
-export function varied(ranked: Candidate[]): Passage[] {
-  const least = (ranked.sort(byScore)[0]?.score ?? 0) * MIN_SCORE;
-  const left = ranked.filter(({ score }) => score > least);
+export function diverseTopHits(ranked: Candidate[]): Passage[] {
+  const minScore = (ranked.sort(byScore)[0]?.score ?? 0) * MIN_SCORE;
+  const remaining = ranked.filter(({ score }) => score > minScore);
   const chosen: Passage[] = [];
-  while (left.length > 0 && chosen.length < MAX_HITS) {
-    const top = left.sort(byScore)[0]!;
+  while (remaining.length > 0 && chosen.length < MAX_HITS) {
+    const top = remaining.sort(byScore)[0]!;
     // Only one step of Essentials moves up, or they would crowd out the lesson on the subject.
-    const best = chosen.some(({ kind }) => kind === 'step') ? top : essentialFor(top, left);
-    const next = stepFor(best, left);
+    const best = chosen.some(({ kind }) => kind === 'step') ? top : preferEssential(top, remaining);
+    const next = preferStepToRecap(best, remaining);
     // A candidate that was passed over takes the score of the one that replaced it.
     best.score = next.score;
-    left.splice(left.indexOf(next), 1);
+    remaining.splice(remaining.indexOf(next), 1);
     const { passage } = next;
     chosen.push(passage);
-    for (const other of left) {
+    for (const other of remaining) {
       if (other.passage.kind === passage.kind) other.score *= REPEAT_FACTOR;
       if (other.passage.source === passage.source && passage.source !== '') other.score *= REPEAT_FACTOR;
       if (other.passage.title.toLowerCase() === passage.title.toLowerCase()) other.score *= REPEAT_FACTOR;
@@ -111,22 +111,26 @@ export function varied(ranked: Candidate[]): Passage[] {
 }
 
 /** Returns the steps that cover at least as much of the query as this one. */
-function rivalsOf(step: Candidate, sorted: readonly Candidate[]): Candidate[] {
+function equallyCoveringSteps(step: Candidate, sorted: readonly Candidate[]): Candidate[] {
   return sorted.filter(({ passage, covered }) => passage.kind === 'step' && covered >= step.covered);
 }
 
 /**
  * Returns a step of Essentials that scores nearly as well as an advanced `best`, which builds on it, or else `best`.
  */
-function essentialFor(best: Candidate, sorted: readonly Candidate[]): Candidate {
+function preferEssential(best: Candidate, sorted: readonly Candidate[]): Candidate {
   if (!best.passage.isAdvanced) return best;
-  const least = best.score * ESSENTIAL_SHARE;
-  return rivalsOf(best, sorted).find(({ passage, score }) => !passage.isAdvanced && score >= least) ?? best;
+  const minScore = best.score * ESSENTIAL_SHARE;
+  return (
+    equallyCoveringSteps(best, sorted).find(({ passage, score }) => !passage.isAdvanced && score >= minScore) ?? best
+  );
 }
 
 /** Replaces a recap by a matching step of its lesson. A recap is dense and scores well, but only repeats the steps. */
-function stepFor(best: Candidate, sorted: readonly Candidate[]): Candidate {
+function preferStepToRecap(best: Candidate, sorted: readonly Candidate[]): Candidate {
   const { isRecap, lesson } = best.passage;
   if (!isRecap) return best;
-  return rivalsOf(best, sorted).find(({ passage }) => !passage.isRecap && passage.lesson === lesson) ?? best;
+  return (
+    equallyCoveringSteps(best, sorted).find(({ passage }) => !passage.isRecap && passage.lesson === lesson) ?? best
+  );
 }

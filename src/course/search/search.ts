@@ -1,17 +1,26 @@
 /** The full-text search behind the top bar, the lessons' pages and the manual. It runs MiniSearch over passages. */
 import MiniSearch from 'minisearch';
-import { type Piece, piecesOf } from './excerpt.ts';
+import { type ExcerptPiece, highlightMatches } from './excerpt.ts';
 import type { Passage } from './passage.ts';
-import { type Concept, conceptsOf, kindsAskedFor, sidesOf } from './query.ts';
-import { bonusOf, byScore, hasPhrase, type Indexed, indexedOf, type Match, varied, weightOf } from './ranking.ts';
+import { type Concept, comparedSides, conceptsOf, kindsAskedFor } from './query.ts';
+import {
+  byScore,
+  diverseTopHits,
+  hasPhrase,
+  type IndexedPassage,
+  indexPassage,
+  type Match,
+  proximityBonus,
+  weightOf,
+} from './ranking.ts';
 import type { Scope } from './scopes.ts';
 import { Spelling } from './spelling.ts';
-import { FILLERS, SYNONYMS } from './vocabulary.ts';
+import { STOP_WORDS, SYNONYMS } from './vocabulary.ts';
 import { stemsOf, WORD, wordsOf } from './words.ts';
 
 export interface Hit {
   passage: Passage;
-  pieces: Piece[];
+  pieces: ExcerptPiece[];
 }
 
 const MAX_CANDIDATES = 150;
@@ -22,10 +31,10 @@ const MIN_COVERAGE = 0.34;
 
 export class Search {
   private readonly passages: readonly Passage[];
-  private readonly indexed: readonly Indexed[];
+  private readonly indexed: readonly IndexedPassage[];
   private readonly spelling: Spelling;
   private readonly programs: ReadonlySet<string>;
-  private readonly index = new MiniSearch<Indexed>({
+  private readonly index = new MiniSearch<IndexedPassage>({
     fields: Object.keys(FIELDS),
     tokenize: (stems) => stems.match(/[^ |]+/g) ?? [],
     searchOptions: { boost: FIELDS, combineWith: 'AND', bm25: { k: 0.8, b: 0.5, d: 0 } },
@@ -33,7 +42,7 @@ export class Search {
 
   constructor(passages: readonly Passage[]) {
     this.passages = passages;
-    this.indexed = passages.map(indexedOf);
+    this.indexed = passages.map(indexPassage);
     this.index.addAll(this.indexed);
     const texts = passages.flatMap(({ text, title, source, keywords, purpose }) => [
       text,
@@ -42,7 +51,7 @@ export class Search {
       keywords,
       purpose,
     ]);
-    this.spelling = new Spelling(wordsOf([FILLERS, ...SYNONYMS, ...texts].join(' ')));
+    this.spelling = new Spelling(wordsOf([STOP_WORDS, ...SYNONYMS, ...texts].join(' ')));
     const names = passages.flatMap(({ command }) => command?.match(/^docker-\w+/) ?? []);
     this.programs = new Set(names.map((name) => stemsOf(name).join(' ')));
   }
@@ -63,16 +72,18 @@ export class Search {
       })
       .sort(byScore)
       .slice(0, MAX_CANDIDATES);
-    for (const one of ranked) one.score *= bonusOf(this.indexed[one.id]!, one.passage.kind, concepts);
-    const most = Math.max(...concepts.map(({ weight }) => weight));
-    const marked = concepts.flatMap(({ weight, wordings }) => (weight === most ? wordings : []));
-    return [...new Set([...(scope.term > 0 ? this.compared(query) : []), ...varied(ranked)])].map((passage) => {
-      const text = ` ${stemsOf(passage.text).join(' ')} `;
-      const stems = marked.flatMap(({ stems }) => (text.includes(` ${stems.join(' ')} `) ? stems : []));
-      // An example is part of a lesson.
-      const example = passage.example && scope.step > 0 ? `\n\`${passage.example}\`` : '';
-      return { passage, pieces: piecesOf(passage.text + example, new Set(stems)) };
-    });
+    for (const one of ranked) one.score *= proximityBonus(this.indexed[one.id]!, one.passage.kind, concepts);
+    const maxWeight = Math.max(...concepts.map(({ weight }) => weight));
+    const highlighted = concepts.flatMap(({ weight, wordings }) => (weight === maxWeight ? wordings : []));
+    return [...new Set([...(scope.term > 0 ? this.comparedTerms(query) : []), ...diverseTopHits(ranked)])].map(
+      (passage) => {
+        const text = ` ${stemsOf(passage.text).join(' ')} `;
+        const stems = highlighted.flatMap(({ stems }) => (text.includes(` ${stems.join(' ')} `) ? stems : []));
+        // An example is part of a lesson.
+        const example = passage.example && scope.step > 0 ? `\n\`${passage.example}\`` : '';
+        return { passage, pieces: highlightMatches(passage.text + example, new Set(stems)) };
+      },
+    );
   }
 
   /** Returns the lessons whose title or description matches the whole query, or else the hits' best-named lesson. */
@@ -82,8 +93,8 @@ export class Search {
     const stems = stemsOf(this.corrected(query));
     const titleShare = ({ title }: Passage): number => {
       if (title.toLowerCase() === query.toLowerCase()) return 1;
-      const own = stemsOf(title);
-      return own.filter((stem) => stems.includes(stem)).length / (own.length + 1);
+      const titleStems = stemsOf(title);
+      return titleStems.filter((stem) => stems.includes(stem)).length / (titleStems.length + 1);
     };
     const named = this.passages.filter((one, id) => isLesson(one) && matches.every((found) => found.has(id)));
     if (matches.length > 0 && named.length > 0)
@@ -111,8 +122,8 @@ export class Search {
   }
 
   /** Returns both definitions if the query only compares two glossary terms. */
-  private compared(query: string): Passage[] {
-    const sides = sidesOf(this.corrected(query)).map((side) => ` ${side.join(' ')} `);
+  private comparedTerms(query: string): Passage[] {
+    const sides = comparedSides(this.corrected(query)).map((side) => ` ${side.join(' ')} `);
     const terms = this.passages.filter(({ kind }, id) => kind === 'term' && sides.includes(this.indexed[id]!.title));
     return terms.length === 2 ? terms : [];
   }

@@ -46,10 +46,10 @@ export class Spelling {
     );
   }
 
-  private nearest(word: string, slips: number): [string] | null {
+  private nearest(word: string, maxTypos: number): [string] | null {
     const [best] = [...this.counts.fuzzyGet(word, 2)]
       // Two swapped letters are two edits, but one typo.
-      .filter(([other, [, edits]]) => edits <= slips || lettersOf(other) === lettersOf(word))
+      .filter(([other, [, edits]]) => edits <= maxTypos || lettersOf(other) === lettersOf(word))
       .sort(([, [a]], [, [b]]) => b - a);
     return best ? [best[0]] : null;
   }

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 
 /** The stop words, which the search ignores. */
-export const FILLERS: string = [
+export const STOP_WORDS: string = [
   'a an the this that these those it its they them their there i me my we our you your s of to in on at for from by with into',
   'as about and or but if so than then is are was were be been being am do does did have has had can could should would will may',
   'get gets got use used uses using any some also just even actually exactly really please explain tell mean means meaning',
@@ -12,13 +12,13 @@ export const FILLERS: string = [
 ].join(' ');
 
 /** Any question about Swarm may name these, so they count for little beside its other words. */
-export const TOPIC: string = `swarm cluster mode flag option work ${t`command need must current main whether another new different only value`}`;
+export const TOPIC_WORDS: string = `swarm cluster mode flag option work ${t`command need must current main whether another new different only value`}`;
 
 export const ASKS_FOR_COMMAND: string = t`how to, how do I, how can I, command, flag, option`;
 export const ASKS_FOR_MEANING: string = t`what, why, how does, difference, vs, mean, purpose, definition, explain`;
-export const COMPARING: string = t`vs, versus, and, or`;
+export const COMPARISON_WORDS: string = t`vs, versus, and, or`;
 
-export const NUMBERS: string = t`one two three four five six seven eight nine`;
+export const NUMBER_WORDS: string = t`one two three four five six seven eight nine`;
 
 /** Each line lists words and phrases that find each other. */
 export const SYNONYMS: readonly string[] = [

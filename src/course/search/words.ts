@@ -2,7 +2,7 @@
 import { stemmer as english } from '@orama/stemmers/english';
 import { stemmer as german } from '@orama/stemmers/german';
 import { i18n } from '#i18n';
-import { FILLERS, NUMBERS } from './vocabulary.ts';
+import { NUMBER_WORDS, STOP_WORDS } from './vocabulary.ts';
 
 export const WORD = /[\p{L}\p{N}]+/gu;
 
@@ -12,8 +12,8 @@ const FLAG = /(?<![\p{L}\p{N}])(?:--|[–—])([a-z][a-z-]*)/gu;
 /** Ignores case and accents. */
 export const fold = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
 
-const fillers = new Set(fold(FILLERS).split(' '));
-export const isFiller = (word: string): boolean => fillers.has(word);
+const stopWords = new Set(fold(STOP_WORDS).split(' '));
+export const isStopWord = (word: string): boolean => stopWords.has(word);
 
 /** Splits a text into lower-case words. `nextIndex` is two words, and "doesn't" is "does not". */
 export function wordsOf(text: string): string[] {
@@ -42,7 +42,7 @@ const ENGLISH_TERMS = new Map(
 const germanStemOf = (word: string): string => german(english(ENGLISH_TERMS.get(german(word)) ?? word));
 const stemmer: (word: string) => string = IS_GERMAN ? germanStemOf : english;
 const numbers = new Map(
-  fold(NUMBERS)
+  fold(NUMBER_WORDS)
     .split(' ')
     .map((word, at) => [word, `${at + 1}`]),
 );
@@ -55,4 +55,4 @@ export function stemOf(word: string): string {
 
 /** The stems of the words that mean something, in order. */
 export const stemsOf = (text: string): string[] =>
-  wordsOf(text).flatMap((word) => (isFiller(word) ? [] : stemOf(word)));
+  wordsOf(text).flatMap((word) => (isStopWord(word) ? [] : stemOf(word)));

@@ -1,18 +1,21 @@
 /** Finds the commands in a lab sheet that got no Run button, so that "Try this sheet" can report them. */
-import { isUsage, looksLikeCommand, MAX_EXAMINED } from './command-shapes.ts';
-import { dockerCall } from './marked-commands.ts';
+import { isUsage, looksLikeCommand, MAX_EXAMINED_LENGTH } from './command-shapes.ts';
+import { parseDockerCall } from './marked-commands.ts';
 import type { Listing } from './read-prose.ts';
-import type { Part, Sheet, SheetBlock } from './sheet.ts';
+import type { Sheet, SheetBlock, SheetPart } from './sheet.ts';
 
 /** Matches the advice and help in which Docker itself prints commands. */
 const PRINTED_BY_DOCKER = /swarm join|--help|, docker |^\s*(usage|aliases)/i;
 
-export function buttonlessIn(blocks: readonly SheetBlock[], listings: readonly Listing[]): Sheet['buttonless'] {
-  const stretches = listings.flatMap((listing) => listing.stretches);
+export function commandsWithoutButton(
+  blocks: readonly SheetBlock[],
+  listings: readonly Listing[],
+): Sheet['buttonless'] {
+  const segments = listings.flatMap((listing) => listing.segments);
   const linesOf = (isReplaced: boolean): Set<string> =>
-    new Set(stretches.flatMap((stretch) => (stretch.isReplaced === isReplaced ? stretch.text.split('\n') : [])));
+    new Set(segments.flatMap((segment) => (segment.isReplaced === isReplaced ? segment.text.split('\n') : [])));
   const [replaced, typed] = [linesOf(true), linesOf(false)];
-  const inPart = ({ kind, text }: Part): string[] =>
+  const inPart = ({ kind, text }: SheetPart): string[] =>
     kind === 'output'
       ? text.split('\n').flatMap((line) => (typed.has(line) ? line : replaced.has(line) ? [] : commandIn(line, false)))
       : [];
@@ -28,14 +31,14 @@ export function buttonlessIn(blocks: readonly SheetBlock[], listings: readonly L
 
 /** Returns the commands in a line. Prose often only names a command, so there it counts only with a flag. */
 function commandIn(whole: string, isProse: boolean): string[] {
-  const text = whole.slice(0, isProse ? 10 * MAX_EXAMINED : MAX_EXAMINED);
+  const text = whole.slice(0, isProse ? 10 * MAX_EXAMINED_LENGTH : MAX_EXAMINED_LENGTH);
   if (!isProse && PRINTED_BY_DOCKER.test(text)) return [];
   const afterPrompt = /^\s*\S{1,60} ?[$#>] +(\S.*)/.exec(text)?.[1] ?? '';
   if (!isProse && looksLikeCommand(afterPrompt) && !isUsage(afterPrompt)) return [afterPrompt];
   return [...text.matchAll(/(?<![\w'"/-])[Dd]ocker [a-z]/g)].slice(0, 3).flatMap(({ index }) => {
     const rest = text.slice(index, index + 100);
-    const call = dockerCall(rest.replace(/^D/, 'd'));
-    const isWhole = call && (isProse ? /^(\S+ ){2,4}--?\w/.test(rest) : call.operands.length >= call.least);
+    const call = parseDockerCall(rest.replace(/^D/, 'd'));
+    const isWhole = call && (isProse ? /^(\S+ ){2,4}--?\w/.test(rest) : call.operands.length >= call.minOperands);
     return isWhole && !isUsage(rest) ? rest.trim() : [];
   });
 }

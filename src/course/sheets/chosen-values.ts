@@ -2,36 +2,38 @@
 import { type Lack, NAME_KINDS } from '../../protocol/sheet-trial.ts';
 import { isLaptop } from '../../protocol/start.ts';
 import { candidatesOf, objectKindAfter } from './object-values.ts';
-import { BEFORE_TARGET, type Found, IN_CONTAINER, type Place } from './swarm-values.ts';
+import { BEFORE_TARGET, IN_CONTAINER, type Replacement, type WordInContext } from './swarm-values.ts';
 import { taskAddresses } from './task-addresses.ts';
 
-type Kind = (typeof NAME_KINDS)[number];
+type NameKind = (typeof NAME_KINDS)[number];
 
-export const keyOf = ({ kind, name }: Lack): string => `${kind} ${name}`;
+export const choiceKey = ({ kind, name }: Lack): string => `${kind} ${name}`;
 
 /** Returns null unless the user has chosen a value for this word, and it stands where such a name does. */
-export function chosenValue(place: Place): Found | null {
-  const name = place.written.replace(/[${}]/g, '');
-  const kind = NAME_KINDS.find((one) => Object.hasOwn(place.values, keyOf({ kind: one, name })) && isAt(one, place));
-  return kind ? { key: keyOf({ kind, name }), value: null, choices: choicesFor(kind, place) } : null;
+export function chosenValue(word: WordInContext): Replacement | null {
+  const name = word.written.replace(/[${}]/g, '');
+  const kind = NAME_KINDS.find(
+    (one) => Object.hasOwn(word.values, choiceKey({ kind: one, name })) && expectsKind(one, word),
+  );
+  return kind ? { key: choiceKey({ kind, name }), value: null, choices: choicesFor(kind, word) } : null;
 }
 
 /** Returns the keys of the replacements that are obsolete, because the swarm now has an object of the original name. */
-export function needlessChoices(
-  values: Place['values'],
-  { machines, services, networks = [] }: Place['snapshot'],
+export function obsoleteChoices(
+  values: WordInContext['values'],
+  { machines, services, networks = [] }: WordInContext['snapshot'],
 ): string[] {
   return [
-    ...machines.map(({ name }) => keyOf({ kind: 'node', name })),
-    ...networks.map(({ name }) => keyOf({ kind: 'network', name })),
+    ...machines.map(({ name }) => choiceKey({ kind: 'node', name })),
+    ...networks.map(({ name }) => choiceKey({ kind: 'network', name })),
     ...services.flatMap(({ name, stack = '' }) => [
-      keyOf({ kind: 'service', name }),
-      keyOf({ kind: 'stack', name: stack }),
+      choiceKey({ kind: 'service', name }),
+      choiceKey({ kind: 'stack', name: stack }),
     ]),
   ].filter((key) => Object.hasOwn(values, key));
 }
 
-function isAt(kind: Kind, { written, before, command }: Place): boolean {
+function expectsKind(kind: NameKind, { written, before, command }: WordInContext): boolean {
   if (kind === 'variable' || written.startsWith('$')) return kind === 'variable' && written.startsWith('$');
   if (kind === 'address') return command !== '' && (BEFORE_TARGET.test(before) || before.endsWith('@'));
   if (kind === 'network' && /--net(work(-add|-rm)?)?[ =]$/.test(before)) return true;
@@ -40,12 +42,12 @@ function isAt(kind: Kind, { written, before, command }: Place): boolean {
   return expected === kind || expected === 'any';
 }
 
-function choicesFor(kind: Kind, place: Place): NonNullable<Found['choices']> {
-  const { snapshot, before, written } = place;
+function choicesFor(kind: NameKind, word: WordInContext): NonNullable<Replacement['choices']> {
+  const { snapshot, before, written } = word;
   const machines = snapshot.machines.filter((machine) => !isLaptop(machine));
   if (kind === 'node') return machines.map(({ name }) => ({ value: name, label: name }));
   const object = kind === 'variable' ? objectKindAfter(before, written) : kind === 'address' ? null : kind;
-  if (object) return candidatesOf(object, place).map(({ value, label }) => ({ value, label }));
+  if (object) return candidatesOf(object, word).map(({ value, label }) => ({ value, label }));
   if (kind === 'variable' && !BEFORE_TARGET.test(before)) return [];
   if (!IN_CONTAINER.test(before)) return machines.map(({ name, address }) => ({ value: address, label: name }));
   const services = snapshot.services.map(({ name }) => ({ value: name, label: name }));

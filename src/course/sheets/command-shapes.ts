@@ -2,7 +2,7 @@
 import { isOneEditApart } from '../../lib/spelling-suggestions.ts';
 
 /** Only the beginning of a line is examined, so that a hostile one takes no longer than any other. */
-export const MAX_EXAMINED = 500;
+export const MAX_EXAMINED_LENGTH = 500;
 
 const PROGRAMS = new Set(
   `ab alias ansible ansible-playbook apk apt apt-get awk aws az base64 bash brctl brew cat cd chmod chown clear code cp
@@ -13,15 +13,15 @@ const PROGRAMS = new Set(
   service set sh sleep snap source ss ssh ssh-copy-id ssh-keygen su sudo sysctl systemctl tail tar tcpdump tee telnet
   terraform time touch tree ufw uname unset unzip usermod vagrant vi vim watch wget which whoami yum`.split(/\s+/),
 );
-const SYNTAX =
+const SHELL_SYNTAX =
   /^(?:for (?:\w+ in |\(\()|(?:while|until) .*(?:; ?do|true|:$|\])|if (?:\[|.*; ?then)|[A-Za-z_]\w*=[^\s=]|\.{1,2}\/[\w/.-]+( |$)|\w+\(\) ?\{)/;
 
 /** A line such as `<join command from step 2>`. */
 export const JOIN_PLACEHOLDER = /^<(?=[^<>]*join)[^<>]{1,80}>$/i;
 
 export function looksLikeCommand(written: string): boolean {
-  const line = written.trim().slice(0, MAX_EXAMINED);
-  if (SYNTAX.test(line) || JOIN_PLACEHOLDER.test(line)) return true;
+  const line = written.trim().slice(0, MAX_EXAMINED_LENGTH);
+  if (SHELL_SYNTAX.test(line) || JOIN_PLACEHOLDER.test(line)) return true;
   const isPrinted = /^\S+( {3,}\S.* {3,}| +[:={]| (is|scaled to|version \d\S*) )/.test(line);
   const program = line.split(/\s/, 1)[0]!;
   const isMisspelled =
@@ -46,9 +46,9 @@ export const isWholeCommand = (text: string): boolean =>
   !/ (\.\.\.|…)/.test(text);
 
 /** Returns the beginning of a command on one line, with single spaces, and without `sudo` or a comment. */
-export const flatten = (command: string): string =>
+export const normalizeCommand = (command: string): string =>
   command
-    .slice(0, MAX_EXAMINED)
+    .slice(0, MAX_EXAMINED_LENGTH)
     .replace(/(?:\\\n|\s)+/g, ' ')
     .replace(/ #.*/, '')
     .trim()
@@ -63,20 +63,20 @@ export const needsManager = (command: string): boolean =>
   );
 
 /** Returns the host to which a command logs in, without running anything there. */
-export const loginOf = (command: string): string | undefined =>
+export const loginHostOf = (command: string): string | undefined =>
   /^(?:docker-machine ssh|vagrant ssh|multipass shell|ssh(?: -[ipol] \S+)*) (?:\S+@)?([\w.-]+|<[^<>]+>)$/.exec(
     command,
   )?.[1];
 
 /** Returns the machine on which `docker-machine ssh` runs a command. */
-export const remoteOf = (command: string): string | undefined => /^docker-machine ssh ([\w.-]+) /.exec(command)?.[1];
+export const sshHostOf = (command: string): string | undefined => /^docker-machine ssh ([\w.-]+) /.exec(command)?.[1];
 
 const SPACE = String.raw`(?:[ \t]|\\\n){1,40}`;
 const HOST = String.raw`("?\$\{?\w+\}?"?|[A-Za-z][\w.-]{0,62})`;
 const IN_MACHINE = `(?:multipass exec|vagrant ssh) ${HOST}${SPACE}(?:(?:--|-c)${SPACE}|(?=sudo |docker ))`;
 const IN_CONTAINER = `(?:sudo )?docker (?:container )?exec (?:-[it]{1,2} ){0,2}${HOST}${SPACE}`;
 /** Matches a prefix that runs a command in another machine or a container, and captures the one or the other. */
-export const WRAPPER = new RegExp(`${IN_MACHINE}|${IN_CONTAINER}`, 'g');
+export const REMOTE_PREFIX = new RegExp(`${IN_MACHINE}|${IN_CONTAINER}`, 'g');
 
 interface RemoteCommand {
   host: string;
@@ -86,7 +86,7 @@ interface RemoteCommand {
 
 /** Returns undefined unless the whole text is a command for one named host. */
 export function remoteCommand(text: string): RemoteCommand | undefined {
-  const [match] = text.slice(0, MAX_EXAMINED).matchAll(WRAPPER);
+  const [match] = text.slice(0, MAX_EXAMINED_LENGTH).matchAll(REMOTE_PREFIX);
   const [wrapper = '', machine, container] = match ?? [];
   const host = machine ?? container ?? '$';
   if (match?.index !== 0 || host.includes('$')) return undefined;

@@ -4,7 +4,7 @@
  */
 
 /** Returns the whole commands of a text, without the comments and blank lines between them. */
-export function commandsOf(text: string): string[] {
+export function splitCommands(text: string): string[] {
   const commands: string[][] = [];
   let scanner = new CommandScanner();
   for (const line of text.split(/\r?\n/)) {

@@ -16,7 +16,7 @@ export const FENCE_MARK = '\uE000';
 const OPENING =
   /^([ \t>]{0,40}(?:(?:[-*+]|\d{1,3}[.)]) {1,4})?)(?:(`{3,9}|~{3,9})([^`]*)$|\{%-? ?highlight ([^%]*)%\}|<(pre|script|style)\b([^>]*)>|(<!--))/;
 
-export function takeFences(body: string): { lines: string[]; fences: Fence[] } {
+export function extractFences(body: string): { lines: string[]; fences: Fence[] } {
   const source = dedent(body.split('\n'));
   const lines: string[] = [];
   const fences: Fence[] = [];
@@ -26,13 +26,13 @@ export function takeFences(body: string): { lines: string[]; fences: Fence[] } {
       lines.push(source[at]!);
       continue;
     }
-    const [whole, prefix = '', fence, written, language, tag, attributes, comment] = opening;
+    const [whole, prefix = '', fence, infoString, language, tag, attributes, comment] = opening;
     const closer = fence ?? (tag ? `</${tag}>` : comment ? '-->' : '{% endhighlight %}');
-    const beginsAtOnce = /^ ?(\$|sudo|docker(-\w+)?) [a-z-]+( |$)/.test(written ?? '');
+    const hasCommandOnFenceLine = /^ ?(\$|sudo|docker(-\w+)?) [a-z-]+( |$)/.test(infoString ?? '');
     const inner: string[] = [];
     let rest = '';
     for (
-      let line: string | undefined = beginsAtOnce ? written : source[at]!.slice(whole.length);
+      let line: string | undefined = hasCommandOnFenceLine ? infoString : source[at]!.slice(whole.length);
       line !== undefined;
       line = source[++at]
     ) {
@@ -57,7 +57,7 @@ export function takeFences(body: string): { lines: string[]; fences: Fence[] } {
         .join('\n')
         .replace(/^\s*\n/, '')
         .trimEnd();
-      const info = `${beginsAtOnce ? '' : (written ?? language ?? attributes)} ${fence ? rest : ''}`;
+      const info = `${hasCommandOnFenceLine ? '' : (infoString ?? language ?? attributes)} ${fence ? rest : ''}`;
       const blank = prefix.replace(/[^>\t]/g, ' ').trimEnd();
       lines.push(blank, prefix + FENCE_MARK + fences.length, blank);
       fences.push({ info: info.trim().slice(0, 300), text: tag ? withoutTags(text) : text });

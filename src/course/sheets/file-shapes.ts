@@ -4,7 +4,7 @@ interface FileType {
   /** Matches the names that such a file can have. */
   names: RegExp;
   /** The name of a complete file that the sheet does not name. */
-  usual?: string;
+  defaultName?: string;
   /** Commands print such text too, so it is a file only if it is named. */
   mayBeOutput?: boolean;
   /** The block is only a part of a file, so saving it would destroy the rest. */
@@ -22,12 +22,12 @@ export function fileTypeOf(whole: string, language: string): FileType | null {
     .replace(/^#(?!!).*\n/gm, '')
     .trimStart();
   if (text.startsWith('#!')) return { names: /\.(sh|py)$/ };
-  if (/^(FROM|ARG) \S/.test(text)) return { names: /Dockerfile/i, usual: 'Dockerfile' };
+  if (/^(FROM|ARG) \S/.test(text)) return { names: /Dockerfile/i, defaultName: 'Dockerfile' };
   if (/^(RUN|COPY|CMD|HEALTHCHECK|ENV|EXPOSE) \S/.test(text)) return { names: /Dockerfile/i, isExcerpt: true };
   if (/^ {0,4}services: *$/m.test(text))
     return {
       names: YAML,
-      usual: 'docker-compose.yml',
+      defaultName: 'docker-compose.yml',
       isExcerpt: !/(image|build):/.test(text) || /^[ #[(]{0,20}(\.\.\.|…)/m.test(whole),
     };
   if (

@@ -2,28 +2,28 @@
 import { ADDRESS, ID_PREFIX, TOKEN } from './authors-swarm.ts';
 import { chosenValue } from './chosen-values.ts';
 import {
-  flatten,
   isInit,
   isJoin,
   JOIN_PLACEHOLDER,
   looksLikeCommand,
-  MAX_EXAMINED,
-  remoteOf,
+  MAX_EXAMINED_LENGTH,
+  normalizeCommand,
+  sshHostOf,
   withoutCloudId,
 } from './command-shapes.ts';
 import { CommandScanner } from './commands.ts';
 import { objectKindAfter, objectValue } from './object-values.ts';
-import type { Piece } from './sheet.ts';
+import type { FilledPiece } from './sheet.ts';
 import {
   addressValue,
   BEFORE_TARGET,
   type FillContext,
-  type Found,
   IN_CONTAINER,
   joinValue,
-  type Place,
-  renamed,
+  type Replacement,
+  simulatedHostName,
   tokenValue,
+  type WordInContext,
 } from './swarm-values.ts';
 
 const BRACKETS =
@@ -44,9 +44,9 @@ const CANDIDATE = new RegExp(
 );
 const NAMES_ADDRESS = /(?<![a-z])ip(?![a-z])|addr|adresse|(manager|master|node|host|public|private)ip/i;
 /** Matches a placeholder without brackets, such as `MANAGER_IP` or `container_id`. */
-const BARE =
+const BARE_PLACEHOLDER =
   /^(?:(?:[a-z\d]+[_-]){1,3}ip|ip(?:[_-][a-z\d]+){1,3}|(?:your|container|node|service|task)[\w-]{0,20}(?:id|name)\d?|[\w-]*(?:your[_-][\w-]+|[_-]here))$/i;
-const BARE_IN_CAPITALS = /^([A-Z\d]+[_-])*(IP|HOST|PORT|NODE|SERVICE|CONTAINER|STACK|ID|NAME)([_-][A-Z\d]+)*$/;
+const CAPITAL_PLACEHOLDER = /^([A-Z\d]+[_-])*(IP|HOST|PORT|NODE|SERVICE|CONTAINER|STACK|ID|NAME)([_-][A-Z\d]+)*$/;
 const WHOLE_ID = /^(?=.*\d)(?:[\da-f]{12}|[\da-f]{64}|(?:[\w-]+\.\w+\.)?[a-z\d]{25})$/;
 const CONTAINER_ID = /^[\da-f]{12}$/;
 const ABBREVIATED_ID = /^[\da-f]{3,11}$/;
@@ -58,57 +58,63 @@ const BEFORE_URL_HOST = /^(curl|wget) (-\S+ )*(http:\/\/)?$/;
 const DESCRIBES_HOST =
   /^(?=.*[_-])(?=(.*[_-])?(address|addr|ip|node|host|server|machine|vm|manager|worker)([_-]|$))[a-z_-]+$/i;
 
-export function fillIn(text: string, context: FillContext): Piece[] {
-  const pieces: Piece[] = [];
+export function fillIn(text: string, context: FillContext): FilledPiece[] {
+  const pieces: FilledPiece[] = [];
   const lines = text.split(/(?<!\\)\n/);
   const isLink = /^https?:\/\/.*$/.test(text);
   const isScript = isLink || looksLikeCommand(lines.find((line) => !/^\s*(#|$)/.test(line)) ?? '');
   const hasMarkup = /<\\?\/\w|<\?|<(br|title|h1)>|#include/.test(text);
   const scanner = new CommandScanner();
-  let [offset, taken] = [0, 0];
+  let [offset, consumed] = [0, 0];
   for (const line of lines) {
-    const command = isScript && !scanner.isInHereDocument ? flatten(line) : '';
-    const remote = remoteOf(command) ?? context.sheet.author.daemons.get(command);
-    const daemon = remote ? renamed(remote, context) : context.host;
+    const command = isScript && !scanner.isInHereDocument ? normalizeCommand(line) : '';
+    const remote = sshHostOf(command) ?? context.sheet.author.daemons.get(command);
+    const daemon = remote ? simulatedHostName(remote, context) : context.host;
     const comment = line.search(/(^|\s)#(\s|$)|^#|$/);
     for (const { 0: written, index } of line.slice(0, comment).matchAll(CANDIDATE)) {
       if (written.startsWith('<') && hasMarkup && /^<\w+>$/.test(written) && !NAMES_ADDRESS.test(written)) continue;
-      const before = line.slice(Math.max(0, index - MAX_EXAMINED / 2), index).replace(/(?:\\\n|\s)+/g, ' ');
+      const before = line.slice(Math.max(0, index - MAX_EXAMINED_LENGTH / 2), index).replace(/(?:\\\n|\s)+/g, ' ');
       const after = line.slice(index + written.length, index + written.length + 10);
-      const place = { ...context, written, before, after, command, daemon };
-      const found = written.length > MAX_EXAMINED ? null : (chosenValue(place) ?? find(place));
-      if (!found || found.value === written) continue;
-      const key = found.key ?? written;
+      const word = { ...context, written, before, after, command, daemon };
+      const replacement = written.length > MAX_EXAMINED_LENGTH ? null : (chosenValue(word) ?? replacementFor(word));
+      if (!replacement || replacement.value === written) continue;
+      const key = replacement.key ?? written;
       const chosen = Object.hasOwn(context.values, key) ? context.values[key] : undefined;
-      const isGone = CONTAINER_ID.test(chosen ?? '') && found.choices?.every(({ value }) => value !== chosen);
-      const own = isGone ? undefined : chosen;
-      pieces.push(text.slice(taken, offset + index), { ...found, key, written, value: own || found.value });
-      taken = offset + index + written.length;
+      const isContainerGone =
+        CONTAINER_ID.test(chosen ?? '') && replacement.choices?.every(({ value }) => value !== chosen);
+      const userValue = isContainerGone ? undefined : chosen;
+      pieces.push(text.slice(consumed, offset + index), {
+        ...replacement,
+        key,
+        written,
+        value: userValue || replacement.value,
+      });
+      consumed = offset + index + written.length;
     }
     scanner.read(line);
     offset += line.length + 1;
   }
-  return [...pieces, text.slice(taken)].filter((piece) => piece !== '');
+  return [...pieces, text.slice(consumed)].filter((piece) => piece !== '');
 }
 
 /** Joins the pieces of a text. Returns null while a value is missing. */
-export function filledText(pieces: readonly Piece[]): string | null {
+export function filledText(pieces: readonly FilledPiece[]): string | null {
   const texts = pieces.map((piece) => (typeof piece === 'string' ? piece : piece.value));
   return texts.includes(null) ? null : texts.join('');
 }
 
 /** Returns the replacement for a word, or null if it stays as it is. The first rule that matches decides. */
-function find(place: Place): Found | null {
-  const { written, before, after, command, sheet } = place;
+function replacementFor(word: WordInContext): Replacement | null {
+  const { written, before, after, command, sheet } = word;
   if (LABSPACE_VARIABLE.test(written)) return { value: null };
   const isVariable = written.startsWith('$');
   if (isVariable && sheet.author.computed.has(written.replace(/\W/g, ''))) return null;
   if (isInit(command) && /-addr[ =]"?$/.test(before) && !/^(eth0|lo|(0|127)\..*)$/.test(written))
-    return addressValue(place, true);
+    return addressValue(word, true);
   if (isVariable && (!command || sheet.author.variables.has(written.replace(/\W/g, '')))) return null;
-  if (SHORT_JOIN.test(written) || (written === command && JOIN_PLACEHOLDER.test(written))) return joinValue(place);
-  if (written.startsWith('SWMTKN-') || (isJoin(command) && /--token[ =]$/.test(before))) return tokenValue(place);
-  if (written.match(ADDRESS)?.[0] === written) return addressValue(place, false);
+  if (SHORT_JOIN.test(written) || (written === command && JOIN_PLACEHOLDER.test(written))) return joinValue(word);
+  if (written.startsWith('SWMTKN-') || (isJoin(command) && /--token[ =]$/.test(before))) return tokenValue(word);
+  if (written.match(ADDRESS)?.[0] === written) return addressValue(word, false);
   const isQualified =
     /^[\w-]+(\.[a-z][\w-]*){2,}$/.test(written) && /(docker node .*|hostname\W+|:\/\/|curl )$/.test(before);
   const host = sheet.author.hosts.find(
@@ -121,7 +127,7 @@ function find(place: Place): Found | null {
   if (host) {
     const isRoleOrOtherName = /(join-token( -\S+)* |role\W{1,4}|--name[ =]|[\w-]\/|-)$/.test(before);
     const meansHost = !isRoleOrOtherName && (command !== '' || before.includes('hostname'));
-    return meansHost ? { value: renamed(host, place) } : null;
+    return meansHost ? { value: simulatedHostName(host, word) } : null;
   }
   const isQuoted = before.split(/['"]/).length % 2 === 0;
   const isBracketed = written.startsWith('<') || (command !== '' && !isQuoted && /^[[{(]/.test(written));
@@ -130,26 +136,26 @@ function find(place: Place): Found | null {
     !isQuoted &&
     /( |\/\/|@|addr=)$/.test(before) &&
     (!after.startsWith('=') || before.includes('service scale ')) &&
-    (BARE.test(written) || BARE_IN_CAPITALS.test(written));
+    (BARE_PLACEHOLDER.test(written) || CAPITAL_PLACEHOLDER.test(written));
   // Katacoda's host had this name.
-  if (written === 'docker' && BEFORE_URL_HOST.test(before)) return addressValue(place, true);
+  if (written === 'docker' && BEFORE_URL_HOST.test(before)) return addressValue(word, true);
   const isTarget = BEFORE_TARGET.test(before) && !IN_CONTAINER.test(before);
   if (isTarget && BEFORE_URL_HOST.test(before) && DESCRIBES_HOST.test(written) && !sheet.author.names.has(written))
-    return addressValue(place, true);
+    return addressValue(word, true);
   if (OTHER_INTERFACE.test(written) && BEFORE_INTERFACE.test(before)) return { value: 'eth0' };
   if ((isJoin(command) || isInit(command)) && before.endsWith(':') && /port/i.test(written)) return { value: '2377' };
   const isAdvertised = /-addr[ =]$/.test(before);
-  if (isAdvertised && OTHER_INTERFACE.test(written)) return addressValue(place, true);
+  if (isAdvertised && OTHER_INTERFACE.test(written)) return addressValue(word, true);
   const isAddress = isAdvertised || after.startsWith(':2377') || before.endsWith('://');
-  if (isJoin(command) && before.endsWith(' ') && after.startsWith(':2377')) return addressValue(place, true);
-  if (isVariable) return (isAddress || isTarget) && NAMES_ADDRESS.test(written) ? addressValue(place, true) : null;
-  if (isBracketed && /token/i.test(written) && isJoin(command)) return tokenValue(place);
-  if (isBracketed && (isAddress || isJoin(command) || NAMES_ADDRESS.test(written))) return addressValue(place, true);
+  if (isJoin(command) && before.endsWith(' ') && after.startsWith(':2377')) return addressValue(word, true);
+  if (isVariable) return (isAddress || isTarget) && NAMES_ADDRESS.test(written) ? addressValue(word, true) : null;
+  if (isBracketed && /token/i.test(written) && isJoin(command)) return tokenValue(word);
+  if (isBracketed && (isAddress || isJoin(command) || NAMES_ADDRESS.test(written))) return addressValue(word, true);
   if (
     isBare &&
     (isAddress || isJoin(command) || (/^(curl|ping|nc|wget) [^|]*$/.test(before) && NAMES_ADDRESS.test(written)))
   )
-    return addressValue(place, true);
+    return addressValue(word, true);
   const row = sheet.author.rows.get(written.slice(0, ID_PREFIX));
   const isPrinted = row?.[0]?.startsWith(written.slice(0, 12)) === true;
   const isAbbreviated =
@@ -159,6 +165,6 @@ function find(place: Place): Found | null {
     objectKindAfter(before, written) === 'container';
   const isId = isPrinted || isAbbreviated || WHOLE_ID.test(written);
   const kind = (isBracketed || isBare || isId) && command ? objectKindAfter(before, written) : null;
-  if (kind) return objectValue(place, kind, isPrinted ? row!.slice(1) : []);
+  if (kind) return objectValue(word, kind, isPrinted ? row!.slice(1) : []);
   return isBracketed ? { value: null } : null;
 }

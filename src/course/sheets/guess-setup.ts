@@ -7,26 +7,26 @@ import {
   isJoin,
   isManagerName,
   isWorkerName,
-  loginOf,
+  loginHostOf,
   needsManager,
-  remoteOf,
+  sshHostOf,
   withoutCloudId,
 } from './command-shapes.ts';
-import type { Stretch } from './read-code.ts';
+import type { Segment } from './read-code.ts';
 import type { Listing } from './read-prose.ts';
-import type { Setup } from './sheet.ts';
-import { isHostName } from './sheet-start.ts';
+import type { SheetSetup } from './sheet.ts';
+import { isHostName } from './sheet-scenario.ts';
 
-const USUAL_HOSTS = 3;
-const USUAL_NAME = /(?<![\w-])(?:node|manager|worker|master)-?0?\d\b/g;
+const DEFAULT_HOST_COUNT = 3;
+const COMMON_HOST_NAME = /(?<![\w-])(?:node|manager|worker|master)-?0?\d\b/g;
 const NODE_ROW = /^ {0,8}[\w.…]{3,30}[ *\t]{1,40}([\w.-]{1,63})[ \t]{1,60}(?:Accepted +)?(?:Ready|Down)\b(.*)/gm;
 const NAMED_NODE =
   /(?:^docker node (?:update|promote|demote|inspect|rm|ps)(?: --(?:pretty|force)| --[\w-]+[ =]\S+)* |node\.hostname ?== ?|docker-machine (?:ssh|env|ip) )([a-z][a-z\d.-]*)(?=$|[ '")])/;
 
 /** `terminals` is the number that the front matter asks for. The first host forms or leads the swarm. */
-export function guessSetup(listings: readonly Listing[], terminals: number, hasFormat1Parts = false): Setup {
-  const stretches = listings.flatMap((listing) => listing.stretches);
-  const commands = stretches.filter(({ kind }) => kind === 'command');
+export function guessSetup(listings: readonly Listing[], terminals: number, hasFormat1Parts = false): SheetSetup {
+  const segments = listings.flatMap((listing) => listing.segments);
+  const commands = segments.filter(({ kind }) => kind === 'command');
   const numbers = new Map(
     commands
       .map(({ command }) => /^(?:export )?(\w+)=(\d)$/.exec(command) ?? [])
@@ -34,91 +34,97 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
   );
   const withNumbers = (command: string): string =>
     command.replace(/\$\{?(\w+)\}?/g, (written, name) => numbers.get(name) ?? written);
-  const created = namesAmong(commands.flatMap(({ command }) => createdMachines(withNumbers(command))));
+  const created = distinctHostNames(commands.flatMap(({ command }) => createdMachines(withNumbers(command))));
   if (created.length > 0) return { start: 'laptop', hosts: created };
 
-  const rows = stretches.flatMap(({ text }) => [...text.matchAll(NODE_ROW)]);
-  const listed = rows.map((row) => row[1]);
+  const rows = segments.flatMap(({ text }) => [...text.matchAll(NODE_ROW)]);
+  const listedHosts = rows.map((row) => row[1]);
   const init = commands.find(({ command }) => isInit(command));
-  const prompted = namesAmong([
-    ...numbered(Math.min(terminals, maxMachines)),
+  const promptHosts = distinctHostNames([
+    ...numberedHosts(Math.min(terminals, maxMachines)),
     ...commands.map(({ host, command, isAtTerminal }) =>
       command.includes('docker') || (isAtTerminal && !hasFormat1Parts) ? host : undefined,
     ),
   ]);
-  const used = commands
-    .map(({ command }) => NAMED_NODE.exec(command)?.[1] ?? (prompted.length > 1 ? undefined : loginOf(command)))
+  const mentionedHosts = commands
+    .map(({ command }) => NAMED_NODE.exec(command)?.[1] ?? (promptHosts.length > 1 ? undefined : loginHostOf(command)))
     .filter((name = '') => !/^self$|^[a-z\d]{20,}$|^your|(name|(\b|node)id|\bip)$/.test(name));
-  const hasOtherNames = terminals > 0 || (prompted.length > 1 && !prompted.some((name) => listed.includes(name)));
+  const hasOtherNames =
+    terminals > 0 || (promptHosts.length > 1 && !promptHosts.some((name) => listedHosts.includes(name)));
   // The prompt and the list can have different names for the host that creates the swarm.
   const isLeaderRenamed =
-    prompted.includes(init?.host ?? '') && namesAmong([init?.host, ...listed]).length > namesAmong(listed).length;
+    promptHosts.includes(init?.host ?? '') &&
+    distinctHostNames([init?.host, ...listedHosts]).length > distinctHostNames(listedHosts).length;
   const listedLeader = rows.find((row) => row[2]!.includes('Leader'))?.[1];
-  const others = listed.filter((name) => !hasOtherNames && !(isLeaderRenamed && name === listedLeader));
-  let hosts = namesAmong([...prompted, ...others, ...used]);
+  const others = listedHosts.filter((name) => !hasOtherNames && !(isLeaderRenamed && name === listedLeader));
+  let hosts = distinctHostNames([...promptHosts, ...others, ...mentionedHosts]);
   // The prompt or row of a single host, such as node1, says nothing about the others.
-  const [shown, another] = namesAmong([...prompted, ...listed]);
-  if (terminals === 0 && !another && (!shown || shown.match(USUAL_NAME))) {
-    const urls = stretches.flatMap(({ text }) => text.match(/http:\/\/[\w-]+/g) ?? []);
-    const mentioned = [...listings.map(({ lead }) => lead), ...urls].flatMap(
-      (text) => text.toLowerCase().match(USUAL_NAME) ?? [],
+  const [shown, another] = distinctHostNames([...promptHosts, ...listedHosts]);
+  if (terminals === 0 && !another && (!shown || shown.match(COMMON_HOST_NAME))) {
+    const urls = segments.flatMap(({ text }) => text.match(/http:\/\/[\w-]+/g) ?? []);
+    const mentioned = [...listings.map(({ precedingText: lead }) => lead), ...urls].flatMap(
+      (text) => text.toLowerCase().match(COMMON_HOST_NAME) ?? [],
     );
-    const upToLast = mentioned.flatMap((name) => numbered(Number(/^node(\d)$/.exec(name)?.[1] ?? 0)));
-    hosts = namesAmong([...mentioned, ...hosts, ...upToLast]);
+    const upToLast = mentioned.flatMap((name) => numberedHosts(Number(/^node(\d)$/.exec(name)?.[1] ?? 0)));
+    hosts = distinctHostNames([...mentioned, ...hosts, ...upToLast]);
   }
   // A host that joins the swarm has not created it.
-  const joining = commands.flatMap(({ command, host }) => (isJoin(command) && (remoteOf(command) ?? host)) || []);
+  const joining = commands.flatMap(({ command, host }) => (isJoin(command) && (sshHostOf(command) ?? host)) || []);
   const mayLead = (name: string): boolean => hasFormat1Parts || !joining.includes(name);
   const leader = [
-    remoteOf(init?.command ?? ''),
+    sshHostOf(init?.command ?? ''),
     (init ?? commands.find(({ command }) => needsManager(command)))?.host,
     listedLeader,
     hosts.toSorted().filter(mayLead).find(isManagerName),
     hosts.filter(mayLead).find((name) => /(?<!worker\W?0?)1$/.test(name)),
-    listed.find((name = '') => !isWorkerName(name)),
+    listedHosts.find((name = '') => !isWorkerName(name)),
   ].find((name) => name !== undefined && hosts.includes(name));
-  hosts = namesAmong([
+  hosts = distinctHostNames([
     leader ?? (hosts.some((name) => name.includes('worker')) ? 'manager1' : 'node1'),
     ...hosts.toSorted(),
   ]);
   // A token is printed for other hosts, unless the sheet shows that it has none.
   const printsToken = !hasFormat1Parts && !shown && commands.some(({ command }) => command.includes('join-token'));
   const joins = printsToken || commands.some(({ command }) => isJoin(command));
-  const isKnown = terminals > 0 || (hosts.length > 1 && prompted.length + listed.length > 0) || (init && !joins);
+  const isKnown =
+    terminals > 0 || (hosts.length > 1 && promptHosts.length + listedHosts.length > 0) || (init && !joins);
   if (!isKnown)
-    hosts = namesAmong([...hosts, ...numbered(USUAL_HOSTS).slice(1)]).slice(0, Math.max(USUAL_HOSTS, hosts.length));
+    hosts = distinctHostNames([...hosts, ...numberedHosts(DEFAULT_HOST_COUNT).slice(1)]).slice(
+      0,
+      Math.max(DEFAULT_HOST_COUNT, hosts.length),
+    );
   return { start: init ? 'hosts' : 'swarm', hosts };
 }
 
 /** Maps the `guessed` hosts onto a running cluster: first to first, others by name, else to an unused or new host. */
-export function continuedSetup({ start, hosts: running }: Setup, guessed: readonly string[]): Setup {
+export function continuedSetup({ start, hosts: running }: SheetSetup, guessed: readonly string[]): SheetSetup {
   const [leader, ...others] = running;
   const unused = others.filter((host) => !guessed.includes(host, 1));
-  const instead = (host: string): string => unused.shift() ?? (host === leader ? guessed[0]! : host);
+  const substituteFor = (host: string): string => unused.shift() ?? (host === leader ? guessed[0]! : host);
   const hosts = guessed.map((host, index) =>
-    index === 0 ? (leader ?? host) : others.includes(host) ? host : instead(host),
+    index === 0 ? (leader ?? host) : others.includes(host) ? host : substituteFor(host),
   );
   return { start, hosts: [...hosts, ...unused].slice(0, maxMachines) };
 }
 
 /** Corrects a host name that only one prompt has, if it is a frequent one with a letter more or less. */
-export function correctHostTypos(stretches: readonly Stretch[]): void {
+export function correctHostTypos(segments: readonly Segment[]): void {
   const counts = new Map<string, number>();
-  for (const { host } of stretches) if (host) counts.set(host, (counts.get(host) ?? 0) + 1);
+  for (const { host } of segments) if (host) counts.set(host, (counts.get(host) ?? 0) + 1);
   const frequent = [...counts.keys()].filter((host) => counts.get(host)! > 1).slice(0, maxMachines);
   const numberOf = (host: string): string | undefined => /\d+$/.exec(host)?.[0];
-  for (const stretch of stretches) {
-    const { host = '' } = stretch;
+  for (const segment of segments) {
+    const { host = '' } = segment;
     const isMeant = (other: string): boolean =>
       other.length !== host.length && numberOf(other) === numberOf(host) && isOneEditApart(other, host);
-    if (counts.get(host) === 1 && numberOf(host)) stretch.host = frequent.find(isMeant) ?? host;
+    if (counts.get(host) === 1 && numberOf(host)) segment.host = frequent.find(isMeant) ?? host;
   }
 }
 
-const numbered = (count: number): string[] => Array.from({ length: count }, (_, index) => `node${index + 1}`);
+const numberedHosts = (count: number): string[] => Array.from({ length: count }, (_, index) => `node${index + 1}`);
 
 /** Returns the distinct valid host names, ignoring their case and domain. */
-function namesAmong(written: readonly (string | undefined)[]): string[] {
+function distinctHostNames(written: readonly (string | undefined)[]): string[] {
   const all = new Set(written);
   const names = written.map((name) => {
     const short = name && withoutCloudId(name.split('.')[0]!);

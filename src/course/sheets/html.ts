@@ -43,6 +43,6 @@ export function htmlAsMarkdown(text: string): string {
       .replace(TAG, '');
   return text
     .split(/(`[^`]+`)/)
-    .map((stretch, index) => (index % 2 ? stretch : convert(stretch)))
+    .map((segment, index) => (index % 2 ? segment : convert(segment)))
     .join('');
 }

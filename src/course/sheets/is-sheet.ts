@@ -1,22 +1,21 @@
 /** Distinguishes a lab sheet (any Markdown tutorial) from a lesson, talk or assignment, even one with a mistake. */
 
-const OWN_MARK = /^(swarmscope\w*|moment|vary) *:/m;
-const OWN_BLOCK = /^(```|~~~)[`~]{0,9}(setup|step|do|predict|goals|hints|solution|wrong|figure|stop|scene) *$/m;
-const OWN_FIELDS = 'about minutes view start cluster images pass ask hide assignment lessons predictions address'.split(
-  ' ',
-);
+const NATIVE_MARKER = /^(swarmscope\w*|moment|vary) *:/m;
+const NATIVE_BLOCK = /^(```|~~~)[`~]{0,9}(setup|step|do|predict|goals|hints|solution|wrong|figure|stop|scene) *$/m;
+const NATIVE_FIELDS =
+  'about minutes view start cluster images pass ask hide assignment lessons predictions address'.split(' ');
 
 /** `name` is the file's name or address, if it has one. */
 export function isSheet(text: string, name = ''): boolean {
   if (/\.((lesson|assignment)\.\w+|json)$/.test(name)) return false;
   const { front, body } = splitFrontMatter(text);
-  if (/^(\{(?![%{:])|\[\s*[{"])/.test(text.trimStart()) || OWN_BLOCK.test(body)) return false;
-  if (OWN_MARK.test(front) || /^swarmscope[A-Z]\w* *:/m.test(body)) return false;
+  if (/^(\{(?![%{:])|\[\s*[{"])/.test(text.trimStart()) || NATIVE_BLOCK.test(body)) return false;
+  if (NATIVE_MARKER.test(front) || /^swarmscope[A-Z]\w* *:/m.test(body)) return false;
   const fields = (front.match(/^[\w-]+(?= *:)/gm) ?? []).filter((field) => field !== 'title');
   // A lesson needs no more than a title and steps. Without commands, it would gain nothing as a sheet.
   if (front && fields.length === 0 && /^## /m.test(body) && !/\bdocker[ -]\w/.test(body)) return false;
-  const own = fields.filter((field) => OWN_FIELDS.includes(field)).length;
-  return own === 0 || own < fields.length - own;
+  const nativeCount = fields.filter((field) => NATIVE_FIELDS.includes(field)).length;
+  return nativeCount === 0 || nativeCount < fields.length - nativeCount;
 }
 
 /**

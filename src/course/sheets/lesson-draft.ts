@@ -8,19 +8,19 @@ import { lineCount } from '../format/markdown/read-blocks.ts';
 import { MAX_BODY, MAX_LINES } from '../format/markdown/read-markdown.ts';
 import { paragraph } from '../format/markdown/write-markdown.ts';
 import { isMove } from '../format/move.ts';
-import { commandsOf } from './commands.ts';
-import { quoted } from './container-shells.ts';
+import { splitCommands } from './commands.ts';
+import { shellQuote } from './container-shells.ts';
 import { filledText, fillIn } from './fill-in.ts';
-import type { Part, Sheet, SheetBlock, SheetDocument, SheetText } from './sheet.ts';
-import { startOf } from './sheet-start.ts';
+import type { Sheet, SheetBlock, SheetDocument, SheetPart, SheetText } from './sheet.ts';
+import { scenarioOfSheet } from './sheet-scenario.ts';
 
 /** Returns a part's host in the lesson, and a text with its values. The text is null if one is missing. */
-type Adapt = (part: Part, text: string) => { host: string; text: string | null };
+type Adapt = (part: SheetPart, text: string) => { host: string; text: string | null };
 
 export function lessonDraft(sheet: Sheet, document: SheetDocument): string {
-  const { title, hosts, managers, workers, files = {} } = startOf(sheet, document);
+  const { title, hosts, managers, workers, files = {} } = scenarioOfSheet(sheet, document);
   const isOnLaptop = sheet.setup.start === 'laptop';
-  const begins = isOnLaptop
+  const clusterSetting = isOnLaptop
     ? `start: ${scenarios.find((scenario) => scenario.hosts.every(isLaptop))!.name}`
     : `cluster: { managers: ${managers}, workers: ${workers}, blank: ${hosts.length - managers - workers} }`;
   // A lesson cannot name its hosts.
@@ -28,24 +28,26 @@ export function lessonDraft(sheet: Sheet, document: SheetDocument): string {
     isOnLaptop ? host : `node${hosts.findIndex(({ name }) => name === host) + 1}`;
   const adapt = adapter(sheet, document, nameOf);
 
-  const room = new Room();
+  const budget = new SizeBudget();
   const texts = stepsOf(sheet.blocks, title, adapt);
-  const end = texts.findIndex((text) => !room.take(text));
+  const firstOmitted = texts.findIndex((text) => !budget.take(text));
   const supplied = Object.entries(files)
     .filter(([path, text]) => /^\w[\w.-]*(\/\w[\w.-]*)*$/.test(path) && text !== document.source && canShow(text))
     .map(([path, text]) => fenced(`text file=${path}`, text.replace(/\r?\n$/, '')))
-    .filter((text) => room.take(text));
+    .filter((text) => budget.take(text));
   const lacksFiles = supplied.length < Object.values(files).filter((text) => text !== document.source).length;
   return `${[
-    `---\nswarmscopeLesson: 2\ntitle: ${JSON.stringify(title.slice(0, 100))}\n${begins}\n---`,
+    `---\nswarmscopeLesson: 2\ntitle: ${JSON.stringify(title.slice(0, 100))}\n${clusterSetting}\n---`,
     ...supplied,
-    ...(end < 0 ? texts : [...texts.slice(0, end), `> ${t`The rest of the sheet does not fit into one lesson.`}`]),
+    ...(firstOmitted < 0
+      ? texts
+      : [...texts.slice(0, firstOmitted), `> ${t`The rest of the sheet does not fit into one lesson.`}`]),
     ...(lacksFiles ? [`> ${t`Some of the folder's files do not fit into a lesson.`}`] : []),
   ].join('\n\n')}\n`;
 }
 
 /** The characters and lines that a lesson may still take, less a reserve for the front matter and the notes. */
-class Room {
+class SizeBudget {
   #characters = MAX_BODY - 1000;
   #lines = MAX_LINES - 20;
 
@@ -106,7 +108,7 @@ function writeBlock(block: SheetBlock, adapt: Adapt): string[] {
     case 'list':
       return block.items.flat().flatMap((inner) => writeBlock(inner, adapt));
     case 'table':
-      return show(
+      return asTextBlock(
         [block.head, ...block.rows]
           .map((row) => row.map((cell) => cell.map(({ text }) => text).join('')).join(' | '))
           .join('\n'),
@@ -131,26 +133,26 @@ function writeText(text: SheetText): string[] {
           : inline.text,
     })),
   );
-  return written.length < MAX_PROSE - 2 ? [written] : show(text.map((inline) => inline.text).join(''));
+  return written.length < MAX_PROSE - 2 ? [written] : asTextBlock(text.map((inline) => inline.text).join(''));
 }
 
-function writePart(part: Part, adapt: Adapt): string[] {
+function writePart(part: SheetPart, adapt: Adapt): string[] {
   const button = (host: string, command: string | null): string[] | null => {
     const move = `${host}: ${command}`;
     return command !== null && isMove(move) && canShow(move) ? [fenced('do', move)] : null;
   };
   if (part.kind === 'command')
-    return commandsOf(part.text).flatMap((command) => {
+    return splitCommands(part.text).flatMap((command) => {
       const { host, text } = adapt(part, command);
-      return button(host, text && onOneLine(text)) ?? show(command);
+      return button(host, text && onOneLine(text)) ?? asTextBlock(command);
     });
-  if (part.kind === 'output' || !/^[\w~./-]+$/.test(part.path)) return show(part.text);
+  if (part.kind === 'output' || !/^[\w~./-]+$/.test(part.path)) return asTextBlock(part.text);
   const { host, text } = adapt(part, part.text);
   const folder = part.path.slice(0, part.path.lastIndexOf('/') + 1);
   const save =
     text &&
-    `${folder && `mkdir -p ${folder} && `}printf '%s\\n' ${text.split('\n').map(quoted).join(' ')} > ${part.path}`;
-  return [...show(part.text), ...(button(host, save) ?? [])];
+    `${folder && `mkdir -p ${folder} && `}printf '%s\\n' ${text.split('\n').map(shellQuote).join(' ')} > ${part.path}`;
+  return [...asTextBlock(part.text), ...(button(host, save) ?? [])];
 }
 
 /** Rewrites a command as one line, which is all that a lesson's button holds. */
@@ -162,7 +164,7 @@ function onOneLine(command: string): string {
 const canShow = (text: string): boolean =>
   text.split('\n').every((line) => line.length < MAX_LINE - 10 && !DEEP_NESTING.test(line));
 
-const show = (text: string): string[] => [
+const asTextBlock = (text: string): string[] => [
   canShow(text) ? fenced('text', text) : `> ${t`A block of the sheet does not fit into a lesson.`}`,
 ];
 

@@ -1,5 +1,5 @@
 /** Finds a docker command in a line of a lab sheet, between any marker (such as `↳`) and any remark that follows. */
-import { isUsage, isWholeCommand, looksLikeCommand, MAX_EXAMINED } from './command-shapes.ts';
+import { isUsage, isWholeCommand, looksLikeCommand, MAX_EXAMINED_LENGTH } from './command-shapes.ts';
 import { DOCKER_GRAMMAR } from './docker-grammar.ts';
 
 export interface MarkedCommand {
@@ -41,9 +41,9 @@ export function markedCommand(written: string, known: ReadonlySet<string> = new 
     if (marker !== '' && (!MARKER.test(marker) || LABELS_OTHER_TEXT.test(marker))) continue;
     const rest = line.slice(index);
     const host = NAMES_HOST.exec(marker)?.slice(1).join('');
-    const isCommand = dockerCall(rest) !== null || isWholeCommand(rest.slice(0, MAX_EXAMINED));
+    const isCommand = parseDockerCall(rest) !== null || isWholeCommand(rest.slice(0, MAX_EXAMINED_LENGTH));
     if (isCommand || ((host || known.has(marker)) && looksLikeCommand(rest)))
-      return isUsage(rest) ? null : { marker, host, ...beforeArrow(rest) };
+      return isUsage(rest) ? null : { marker, host, ...splitAtArrow(rest) };
     // The line is another command, such as `echo: docker ps`, with `docker` among its arguments.
     if (marker === '' && looksLikeCommand(line)) return null;
   }
@@ -55,11 +55,11 @@ export function commandInProse(line: string): MarkedCommand | null {
   const [, words = line, sentence = ''] = UNSPACED_REMARK.exec(line) ?? [];
   const marked = markedCommand(words);
   const found = marked && { ...marked, remark: `${marked.remark} ${sentence}`.trim() };
-  const call = found && dockerCall(found.command);
+  const call = found && parseDockerCall(found.command);
   if (!found || found.host) return found;
   const isLabelled = /\p{L}/u.test(found.marker);
   if (!call) return isLabelled && found.command.endsWith('.') ? null : found;
-  const { least, most, operands, hasFlags } = call;
+  const { minOperands: least, maxOperands: most, operands, hasFlags } = call;
   if (operands.length < least && !hasFlags) return null;
   const hasProse = isLabelled || operands.some(({ 0: word }) => IN_SENTENCE.test(word));
   const isSentence = hasProse && !hasFlags && operands.length > least + 1;
@@ -76,25 +76,25 @@ export function commandInProse(line: string): MarkedCommand | null {
 }
 
 /** Splits a line at an arrow, which begins a remark because no shell command has one between its words. */
-export function beforeArrow(line: string): Pick<MarkedCommand, 'command' | 'remark'> {
+export function splitAtArrow(line: string): Pick<MarkedCommand, 'command' | 'remark'> {
   const words = wordsOf(line).filter(({ index }) => index > 0);
   const end = words.find(({ 0: word }) => ARROW.test(word) || word.startsWith('#'));
   if (!end || end[0].startsWith('#') || /^(echo|printf) /.test(line)) return { command: line, remark: '' };
   return { command: line.slice(0, end.index).trim(), remark: line.slice(end.index) };
 }
 
-const wordsOf = (line: string): RegExpExecArray[] => [...line.slice(0, MAX_EXAMINED).matchAll(WORD)];
+const wordsOf = (line: string): RegExpExecArray[] => [...line.slice(0, MAX_EXAMINED_LENGTH).matchAll(WORD)];
 
 interface DockerCall {
-  least: number;
-  most: number;
+  minOperands: number;
+  maxOperands: number;
   /** The arguments up to the first shell operator. They are exact only if `maxOperands` is finite. */
   operands: RegExpExecArray[];
   hasFlags: boolean;
 }
 
 /** Parses a line that begins with a command of `docker`. Returns null for any other line. */
-export function dockerCall(line: string): DockerCall | null {
+export function parseDockerCall(line: string): DockerCall | null {
   const [program, ...words] = wordsOf(line).slice(line.startsWith('sudo ') ? 1 : 0);
   if (program?.[0] !== 'docker') return null;
   const pathOf = (length: number): string =>
@@ -105,7 +105,7 @@ export function dockerCall(line: string): DockerCall | null {
   const length = [1, 2].find((count) => GRAMMAR.has(pathOf(count)));
   if (!length) return null;
   const { least, most, switches } = GRAMMAR.get(pathOf(length))!;
-  const call: DockerCall = { least, most, operands: [], hasFlags: false };
+  const call: DockerCall = { minOperands: least, maxOperands: most, operands: [], hasFlags: false };
   let isValue = false;
   for (const word of words.slice(length)) {
     const [text] = word;

@@ -1,9 +1,9 @@
 /** Finds the simulated node, container, service, task or network that replaces an id or placeholder in a lab sheet. */
 import { t } from '@lingui/core/macro';
-import { type Found, hostNamedIn, type Place, renamed } from './swarm-values.ts';
+import { hostNamedIn, type Replacement, simulatedHostName, type WordInContext } from './swarm-values.ts';
 
 const KINDS = ['container', 'task', 'node', 'service', 'network', 'stack'] as const;
-type Kind = (typeof KINDS)[number] | 'any';
+type ObjectKind = (typeof KINDS)[number] | 'any';
 
 interface Candidate {
   value: string;
@@ -18,7 +18,7 @@ const COMMAND_ON_OBJECT =
 const SWITCHES = /^(-[a-z]{2,}|-[fdqit]|--(force|pretty|detach|follow|no-trunc|rollback)|.*=.*)$/;
 
 /** Returns the kind of existing object that a command expects next, if any. */
-export function objectKindAfter(before: string, written: string): Kind | null {
+export function objectKindAfter(before: string, written: string): ObjectKind | null {
   if (/node\.(id|hostname) ?[!=]= ?$/.test(before)) return 'node';
   const [, group, verb, rest = ''] = COMMAND_ON_OBJECT.exec(before) ?? [];
   const words = rest.split(' ').filter(Boolean);
@@ -26,35 +26,40 @@ export function objectKindAfter(before: string, written: string): Kind | null {
   if (!verb || (last.startsWith('-') && !SWITCHES.test(last))) return null;
   if (verb === 'exec' && words.some((word) => !word.startsWith('-'))) return null;
   if (verb === 'cp' && !/container|^[\da-f]+$/i.test(written)) return null;
-  if (group) return group as Kind;
+  if (group) return group as ObjectKind;
   return verb === 'inspect' ? (KINDS.find((kind) => written.toLowerCase().includes(kind)) ?? 'any') : 'container';
 }
 
 /** Returns the replacement for an object's id or placeholder. `row` is what the sheet prints beside the author's id. */
-export function objectValue(place: Place, kind: Kind, row: readonly string[]): Found {
-  const candidates = candidatesOf(kind, place);
-  const clues = [...row, place.written].flatMap((word) => [renamed(word, place), ...taskNames(word)]);
-  if (kind === 'node') clues.push(hostNamedIn(place) ?? '');
-  const meant = [0, 1, 2].map((rank) => candidates.find(({ names }) => clues.includes(names[rank]!))).find(Boolean);
-  const namesService = /^[\w-]+\.\w+\.[a-z\d]{25}$/.test(place.written);
-  const only = candidates.length === 1 && row.length === 0 && !namesService ? candidates[0] : undefined;
-  const elsewhere = [
+export function objectValue(occurrence: WordInContext, kind: ObjectKind, row: readonly string[]): Replacement {
+  const candidates = candidatesOf(kind, occurrence);
+  const clues = [...row, occurrence.written].flatMap((word) => [
+    simulatedHostName(word, occurrence),
+    ...taskNames(word),
+  ]);
+  if (kind === 'node') clues.push(hostNamedIn(occurrence) ?? '');
+  const bestMatch = [0, 1, 2].map((rank) => candidates.find(({ names }) => clues.includes(names[rank]!))).find(Boolean);
+  const namesService = /^[\w-]+\.\w+\.[a-z\d]{25}$/.test(occurrence.written);
+  const onlyCandidate = candidates.length === 1 && row.length === 0 && !namesService ? candidates[0] : undefined;
+  const otherHosts = [
     ...new Set(
-      place.snapshot.tasks
+      occurrence.snapshot.tasks
         .filter(({ state, serviceName }) => state === 'running' && (row.length === 0 || clues.includes(serviceName)))
         .map(({ machine }) => machine),
     ),
   ].filter((host) => host !== null);
-  const hosts = elsewhere.join(', ');
-  const isElsewhere = kind === 'container' && hosts !== '' && (row.length > 0 ? !meant : candidates.length === 0);
+  const hosts = otherHosts.join(', ');
+  const isElsewhere = kind === 'container' && hosts !== '' && (row.length > 0 ? !bestMatch : candidates.length === 0);
   return {
     ...(isElsewhere && {
       why: t`No such container runs on this host. Choose one of these hosts: ${hosts}.`,
-      hosts: elsewhere,
+      hosts: otherHosts,
     }),
     // Containers come and go, so the same placeholder means another one in another command.
-    ...(kind === 'container' && { key: `${place.daemon} ${place.before}${place.written}` }),
-    value: candidates.some(({ value }) => value === place.written) ? place.written : ((meant ?? only)?.value ?? null),
+    ...(kind === 'container' && { key: `${occurrence.daemon} ${occurrence.before}${occurrence.written}` }),
+    value: candidates.some(({ value }) => value === occurrence.written)
+      ? occurrence.written
+      : ((bestMatch ?? onlyCandidate)?.value ?? null),
     choices: candidates.map(({ value, label }) => ({ value, label })),
   };
 }
@@ -62,12 +67,12 @@ export function objectValue(place: Place, kind: Kind, row: readonly string[]): F
 /** `web.1.ID` gives `web.1` and `web`. */
 const taskNames = (name: string): string[] => [2, 1].map((count) => name.split('.', count).join('.'));
 
-export function candidatesOf(kind: Kind, place: Place): Candidate[] {
-  const { nodes, services, tasks, machines, networks = [] } = place.snapshot;
+export function candidatesOf(kind: ObjectKind, occurrence: WordInContext): Candidate[] {
+  const { nodes, services, tasks, machines, networks = [] } = occurrence.snapshot;
   const named = (name: string, value = name): Candidate => ({ value, label: name, names: [name] });
   switch (kind) {
     case 'node':
-      return nodes.map(({ id, machine }) => named(machine, /node\.id\W+$/.test(place.before) ? id : machine));
+      return nodes.map(({ id, machine }) => named(machine, /node\.id\W+$/.test(occurrence.before) ? id : machine));
     case 'service':
       return services.map(({ name }) => named(name));
     case 'stack':
@@ -75,22 +80,22 @@ export function candidatesOf(kind: Kind, place: Place): Candidate[] {
     case 'network':
       // Nothing can be attached to the ingress network.
       return networks
-        .filter(({ ingress }) => !ingress || !place.before.includes('--net'))
+        .filter(({ ingress }) => !ingress || !occurrence.before.includes('--net'))
         .map(({ name }) => named(name));
     case 'task':
       return tasks
         .filter(({ desiredState }) => desiredState === 'running')
         .map(({ id, serviceName, slot }) => named(`${serviceName}.${slot}`, id));
     case 'container':
-      return (machines.find(({ name }) => name === place.daemon)?.containers ?? [])
-        .filter(({ state }) => state === 'running' || / (rm|start) $/.test(place.before))
-        .filter(({ taskId }) => taskId !== null || !place.command.includes('/run/secrets'))
+      return (machines.find(({ name }) => name === occurrence.daemon)?.containers ?? [])
+        .filter(({ state }) => state === 'running' || / (rm|start) $/.test(occurrence.before))
+        .filter(({ taskId }) => taskId !== null || !occurrence.command.includes('/run/secrets'))
         .map(({ id, name, image }) => ({
           value: id.slice(0, 12),
           label: taskNames(name)[0]!,
           names: [...taskNames(name), image.replace(/:latest.*|@.*/, '')],
         }));
     case 'any':
-      return KINDS.slice(0, -1).flatMap((one) => candidatesOf(one, place));
+      return KINDS.slice(0, -1).flatMap((one) => candidatesOf(one, occurrence));
   }
 }

@@ -10,17 +10,17 @@ import {
   isJoin,
   isManagerName,
   isWorkerName,
-  loginOf,
+  loginHostOf,
   needsManager,
-  remoteOf,
+  sshHostOf,
   withoutCloudId,
 } from './command-shapes.ts';
 import { createdMachines } from './guess-setup.ts';
-import { onlyShow } from './name-files.ts';
+import { removeRunButton } from './name-files.ts';
 import { hostsInProse, type NamedHosts } from './prose-hosts.ts';
-import { commandStretch, type Stretch } from './read-code.ts';
+import { commandSegment, type Segment } from './read-code.ts';
 import type { Listing } from './read-prose.ts';
-import type { Role, Setup } from './sheet.ts';
+import type { Role, SheetSetup } from './sheet.ts';
 
 const JOIN_COMMAND = 'docker swarm join --token <token> <manager-ip>:2377';
 /** Other commands, such as `curl`, often have the host that the prose names as their target. */
@@ -32,7 +32,7 @@ const PRINTS_REMARK = /^echo [^|>$`;&]*$/;
 const ADVERTISED_MACHINE = /-addr[ =]"?(?:\$\(|`)docker-machine ip ([\w.-]+)/;
 const LEAVES = /^docker swarm leave( -f| --force)?$/;
 
-export class Placement {
+export class HostAssignment {
   /** The hosts' names. The list grows if more hosts join than the sheet has named. */
   readonly hosts: string[];
   /** The role in which each host first joins. */
@@ -60,52 +60,57 @@ export class Placement {
   #containerHost: string | undefined;
   #askedRole: Role = 'Worker';
 
-  constructor(listings: readonly Listing[], setup: Setup, tokens: ReadonlyMap<string, Role>, hasFormat1Parts = false) {
+  constructor(
+    listings: readonly Listing[],
+    setup: SheetSetup,
+    tokens: ReadonlyMap<string, Role>,
+    hasFormat1Parts = false,
+  ) {
     this.#hasFormat1Parts = hasFormat1Parts;
     this.hosts = [...setup.hosts];
     this.#tokens = tokens;
     this.#isLaptop = setup.start === 'laptop';
     this.#hasMachines = !this.#isLaptop;
     this.#prompted = new Set(
-      listings.flatMap(({ stretches }) =>
-        stretches.flatMap(({ command, host }) => (isJoin(command) && this.#known(host)) || []),
+      listings.flatMap(({ segments }) =>
+        segments.flatMap(({ command, host }) => (isJoin(command) && this.#known(host)) || []),
       ),
     );
     this.#leader = this.hosts[0]!;
     if (!this.#isLaptop) this.#members.set(this.#leader, 'Manager');
     for (const [index, listing] of listings.entries()) {
-      const showsRefusal = [listing, listings[index + 1]].some((one) =>
-        one?.stretches.some(({ text }) => text.includes('not a swarm manager')),
+      const showsNotManagerError = [listing, listings[index + 1]].some((one) =>
+        one?.segments.some(({ text }) => text.includes('not a swarm manager')),
       );
-      const remarks = listing.stretches.filter(({ command, host }) => !host && PRINTS_REMARK.test(command));
-      let named = this.#namedIn(listing.lead);
-      listing.stretches = listing.stretches.flatMap((stretch) => {
-        const inComments = this.#namedIn(stretch.comments ?? '');
+      const echoes = listing.segments.filter(({ command, host }) => !host && PRINTS_REMARK.test(command));
+      let named = this.#namedIn(listing.precedingText);
+      listing.segments = listing.segments.flatMap((segment) => {
+        const inComments = this.#namedIn(segment.comments ?? '');
         if (inComments.hosts.length > 0) named = inComments;
-        if (stretch.kind !== 'command') return [stretch];
+        if (segment.kind !== 'command') return [segment];
         const isRepeated = named.isEach && named.hosts.length > 1 && !named.hosts.includes(this.#leader);
         if (
           isRepeated &&
-          LEAVES.test(stretch.command) &&
+          LEAVES.test(segment.command) &&
           !listing.inline &&
-          !(stretch.host ?? this.#login ?? this.#dockerHost)
+          !(segment.host ?? this.#login ?? this.#dockerHost)
         )
-          return named.hosts.flatMap((host) => this.#place({ ...stretch, host }, [], showsRefusal));
-        return this.#place(stretch, named.hosts, showsRefusal);
+          return named.hosts.flatMap((host) => this.#assignHost({ ...segment, host }, [], showsNotManagerError));
+        return this.#assignHost(segment, named.hosts, showsNotManagerError);
       });
-      const working = listing.stretches.find(({ command }) => command !== '' && !PRINTS_REMARK.test(command));
-      for (const remark of remarks) remark.host = working?.host ?? remark.host;
+      const firstRealCommand = listing.segments.find(({ command }) => command !== '' && !PRINTS_REMARK.test(command));
+      for (const echoSegment of echoes) echoSegment.host = firstRealCommand?.host ?? echoSegment.host;
     }
     if (setup.start !== 'swarm') this.#joinTheRest(listings);
-    let next = this.home;
-    for (const stretch of listings.flatMap(({ stretches }) => stretches).reverse()) {
-      if (stretch.kind !== 'command') stretch.host = this.#known(stretch.host) ?? next;
-      else if (!isJoin(stretch.command)) next = stretch.host!;
+    let next = this.defaultHost;
+    for (const segment of listings.flatMap(({ segments }) => segments).reverse()) {
+      if (segment.kind !== 'command') segment.host = this.#known(segment.host) ?? next;
+      else if (!isJoin(segment.command)) next = segment.host!;
     }
   }
 
   /** Where a command runs if nothing says otherwise. */
-  get home(): string {
+  get defaultHost(): string {
     return this.#isLaptop ? LAPTOP.name : this.hosts[0]!;
   }
 
@@ -120,27 +125,27 @@ export class Placement {
     return hostsInProse(text, this.hosts, workers);
   }
 
-  #place(stretch: Stretch, named: readonly string[], showsRefusal: boolean): Stretch[] {
-    const { command } = stretch;
-    const login = loginOf(command);
-    if (stretch.dockerHost !== undefined) {
-      this.#login = this.#known(stretch.dockerHost) ?? this.#hostAt(stretch.dockerHost);
-      onlyShow(stretch);
-      return [stretch];
+  #assignHost(segment: Segment, named: readonly string[], showsNotManagerError: boolean): Segment[] {
+    const { command } = segment;
+    const login = loginHostOf(command);
+    if (segment.dockerHost !== undefined) {
+      this.#login = this.#known(segment.dockerHost) ?? this.#hostAt(segment.dockerHost);
+      removeRunButton(segment);
+      return [segment];
     }
     if (login || /^(exit|logout)$/.test(command)) {
       // Each host has a terminal of its own here, so logging in only says where the next commands run.
       this.#login = this.#known(login) ?? this.#namedIn(withoutCloudId(login ?? '')).hosts[0];
-      onlyShow(stretch);
-      return [stretch];
+      removeRunButton(segment);
+      return [segment];
     }
     const environment = /^eval .*docker-machine env ([^\s)`]+)/.exec(command);
     if (command.startsWith('docker-machine') || environment) this.#login = undefined;
     if (environment) this.#dockerHost = this.#known(environment[1]);
     if (command.includes('join-token')) this.#askedRole = /join-token.* manager/.test(command) ? 'Manager' : 'Worker';
-    if (needsManager(command) && !showsRefusal && this.#members.get(this.#login ?? '') !== 'Manager')
+    if (needsManager(command) && !showsNotManagerError && this.#members.get(this.#login ?? '') !== 'Manager')
       this.#login = undefined;
-    const given = this.#known(stretch.host);
+    const given = this.#known(segment.host);
     if (
       !given &&
       isJoin(command) &&
@@ -148,36 +153,45 @@ export class Placement {
       this.hosts.every((host) => this.#members.has(host) || this.#prompted.has(host))
     ) {
       // The sheet only explains the command here.
-      onlyShow(stretch);
-      return [stretch];
+      removeRunButton(segment);
+      return [segment];
     }
     this.#hasMachines ||= command.includes('docker-machine create');
-    const staysHome =
+    const staysOnDefaultHost =
       !this.#hasMachines || this.#dockerHost !== undefined || /docker-machine |^(eval|for|ssh) /.test(command);
-    stretch.host = given ?? (staysHome ? (this.#login ?? this.home) : this.#guess(command, named, showsRefusal));
+    segment.host =
+      given ??
+      (staysOnDefaultHost ? (this.#login ?? this.defaultHost) : this.#guess(command, named, showsNotManagerError));
     const daemon =
-      this.#known(remoteOf(command)) ?? (stretch.host === this.home ? this.#dockerHost : undefined) ?? stretch.host;
-    if (daemon !== stretch.host && needsManager(command) && this.#members.get(daemon) === 'Worker' && !showsRefusal)
-      return this.#redirected(stretch, this.#leader, t`Added, because the next command needs a manager.`);
+      this.#known(sshHostOf(command)) ??
+      (segment.host === this.defaultHost ? this.#dockerHost : undefined) ??
+      segment.host;
+    if (
+      daemon !== segment.host &&
+      needsManager(command) &&
+      this.#members.get(daemon) === 'Worker' &&
+      !showsNotManagerError
+    )
+      return this.#redirected(segment, this.#leader, t`Added, because the next command needs a manager.`);
     const advertised = this.#known(ADVERTISED_MACHINE.exec(command)?.[1]);
     if (advertised && isInit(command) && daemon === LAPTOP.name && !this.#hasFormat1Parts) {
       this.daemons.set(command, advertised);
-      this.#follow(command, advertised);
-      return this.#redirected(stretch, advertised, t`Added, because the next command is meant for this machine.`);
+      this.#trackMembership(command, advertised);
+      return this.#redirected(segment, advertised, t`Added, because the next command is meant for this machine.`);
     }
-    if (daemon !== stretch.host) this.daemons.set(command, daemon);
+    if (daemon !== segment.host) this.daemons.set(command, daemon);
     // Sheets list the nodes on a worker to show that it refuses.
-    if (needsManager(command) && !showsRefusal && command !== 'docker node ls') this.managers.add(daemon);
-    if (isInit(command)) this.#formedFrom = stretch.host;
-    if (LISTS_CONTAINERS.test(command) || CREATES_CONTAINER.test(command)) this.#containerHost = stretch.host;
-    this.#follow(command, daemon);
-    return [stretch];
+    if (needsManager(command) && !showsNotManagerError && command !== 'docker node ls') this.managers.add(daemon);
+    if (isInit(command)) this.#formedFrom = segment.host;
+    if (LISTS_CONTAINERS.test(command) || CREATES_CONTAINER.test(command)) this.#containerHost = segment.host;
+    this.#trackMembership(command, daemon);
+    return [segment];
   }
 
-  #redirected(stretch: Stretch, machine: string, reason: string): Stretch[] {
+  #redirected(segment: Segment, machine: string, reason: string): Segment[] {
     this.#dockerHost = machine;
-    const added = commandStretch(`eval $(docker-machine env ${machine})`);
-    return [{ ...added, host: stretch.host, comments: `# ${reason}` }, stretch];
+    const added = commandSegment(`eval $(docker-machine env ${machine})`);
+    return [{ ...added, host: segment.host, comments: `# ${reason}` }, segment];
   }
 
   /** Returns the host for a `DOCKER_HOST` address. Addresses are assigned to hosts in the order of their first use. */
@@ -186,21 +200,21 @@ export class Placement {
     return this.hosts[this.#addresses.indexOf(address)];
   }
 
-  #guess(command: string, named: readonly string[], showsRefusal: boolean): string {
+  #guess(command: string, named: readonly string[], showsNotManagerError: boolean): string {
     const candidates = this.#login ? [this.#login, ...named] : named;
     const worker = this.hosts.find((host) => this.#members.get(host) === 'Worker');
     if (isInit(command))
       return (this.#isLaptop ? candidates.find((host) => !isWorkerName(host)) : undefined) ?? this.#leader;
     if (isJoin(command))
       return candidates.find((host) => !this.#members.has(host)) ?? this.#nextToJoin(this.#roleIn(command) ?? 'Worker');
-    if (needsManager(command) && showsRefusal) return candidates[0] ?? worker ?? this.#leader;
+    if (needsManager(command) && showsNotManagerError) return candidates[0] ?? worker ?? this.#leader;
     if (needsManager(command)) return this.#login ?? this.#leader;
     if (command.endsWith('swarm leave'))
       return candidates.find((host) => this.#members.get(host) !== 'Manager') ?? worker ?? this.hosts.at(-1)!;
     const isOnNamed =
       (named.length === 1 || (named.length > 1 && !named.includes(this.#leader))) && ACTS_ON_ITS_HOST.test(command);
     const ofContainer = USES_CONTAINER.test(command) ? this.#containerHost : undefined;
-    return this.#login ?? (isOnNamed ? named[0]! : (ofContainer ?? this.#formedFrom ?? this.home));
+    return this.#login ?? (isOnNamed ? named[0]! : (ofContainer ?? this.#formedFrom ?? this.defaultHost));
   }
 
   #roleIn(command: string): Role | undefined {
@@ -218,7 +232,7 @@ export class Placement {
     return `node${number}`;
   }
 
-  #follow(command: string, daemon: string): void {
+  #trackMembership(command: string, daemon: string): void {
     if (isInit(command)) {
       this.#leader = daemon;
       this.#founders.add(daemon);
@@ -238,31 +252,32 @@ export class Placement {
 
   /** Adds a join command for each remaining host, where a sheet only says "repeat this on the other hosts". */
   #joinTheRest(listings: readonly Listing[]): void {
-    const all = listings.flatMap((listing) => listing.stretches.map((stretch) => ({ listing, stretch })));
+    const all = listings.flatMap((listing) => listing.segments.map((segment) => ({ listing, stretch: segment })));
     const joins = all.filter(
-      ({ stretch }) => /swarm join\s/.test(stretch.kind === 'command' ? stretch.text : '') || isJoin(stretch.command),
+      ({ stretch: segment }) =>
+        /swarm join\s/.test(segment.kind === 'command' ? segment.text : '') || isJoin(segment.command),
     );
-    const after = joins[0] ?? all.find(({ stretch }) => isInit(stretch.command));
+    const after = joins[0] ?? all.find(({ stretch: segment }) => isInit(segment.command));
     if (
       !after ||
       after.listing.inline ||
-      joins.some(({ stretch }) => /^(for|while|ssh|docker -)/.test(stretch.command))
+      joins.some(({ stretch: segment }) => /^(for|while|ssh|docker -)/.test(segment.command))
     )
       return;
     const createdLater = new Set(
-      all.slice(all.indexOf(after)).flatMap(({ stretch }) => createdMachines(stretch.command)),
+      all.slice(all.indexOf(after)).flatMap(({ stretch: segment }) => createdMachines(segment.command)),
     );
     const rest = this.hosts.filter(
       (host) => !createdLater.has(host) && !this.#founders.has(host) && !this.roles.has(host),
     );
     const comments = `# ${t`Added, because the sheet has no command that joins this host.`}`;
     for (const host of rest) if (this.managers.has(host)) this.roles.set(host, 'Manager');
-    const { stretches } = after.listing;
-    const at = stretches.indexOf(after.stretch) + 1;
-    stretches.splice(
-      stretches[at]?.kind === 'output' ? at + 1 : at,
+    const { segments } = after.listing;
+    const at = segments.indexOf(after.stretch) + 1;
+    segments.splice(
+      segments[at]?.kind === 'output' ? at + 1 : at,
       0,
-      ...rest.map((host) => ({ ...commandStretch(JOIN_COMMAND), host, comments })),
+      ...rest.map((host) => ({ ...commandSegment(JOIN_COMMAND), host, comments })),
     );
   }
 }

@@ -1,23 +1,23 @@
 /** Divides a code block of a lab sheet into segments: commands, files and printed output. */
 import {
-  flatten,
   isInit,
   isJoin,
   isUsage,
   isWholeCommand,
   looksLikeCommand,
-  MAX_EXAMINED,
+  MAX_EXAMINED_LENGTH,
+  normalizeCommand,
   remoteCommand,
 } from './command-shapes.ts';
 import { CommandScanner } from './commands.ts';
 import { dedent, type Fence } from './fences.ts';
 import { fileNamesIn, fileTypeOf } from './file-shapes.ts';
-import { beforeArrow, markedCommand } from './marked-commands.ts';
-import type { Part } from './sheet.ts';
+import { markedCommand, splitAtArrow } from './marked-commands.ts';
+import type { SheetPart } from './sheet.ts';
 
 /** One command with the comments above it, a file, or some output. */
-export interface Stretch {
-  kind: Part['kind'];
+export interface Segment {
+  kind: SheetPart['kind'];
   text: string;
   /** A command's flattened text, and otherwise empty. */
   command: string;
@@ -51,7 +51,7 @@ export function promptOf(
   isHashPrompt = false,
 ): { rest: string; host: string | undefined; isInContainer: boolean } | null {
   const line = written.trimStart();
-  const beginning = line.slice(0, MAX_EXAMINED);
+  const beginning = line.slice(0, MAX_EXAMINED_LENGTH);
   for (const pattern of [...PROMPTS, ...WEAK_PROMPTS, ...(isHashPrompt ? [/^# */] : [])]) {
     const [prompt, host] = pattern.exec(beginning) ?? [];
     if (prompt === undefined) continue;
@@ -72,10 +72,10 @@ const REST_OF_JOIN = /^\s*(--token |SWMTKN-|[\d.]+:2377$)/;
 
 const isComment = (line: string): boolean => /^\s*(#|\/\/)/.test(line);
 const asComment = (line: string): string => line.trim().replace(/^\/\//, '#');
-export const commandStretch = (text: string): Stretch => ({ kind: 'command', text, command: flatten(text) });
+export const commandSegment = (text: string): Segment => ({ kind: 'command', text, command: normalizeCommand(text) });
 
 /** Replaces the marker in front of a command, such as `↳`, with an ordinary prompt. */
-function withUsualPrompts(lines: readonly string[]): string[] {
+function markersAsPrompts(lines: readonly string[]): string[] {
   const markers = new Set(lines.flatMap((line) => markedCommand(line)?.marker || []));
   return lines.map((line) => {
     const found = markers.size === 0 ? null : markedCommand(line, markers);
@@ -86,14 +86,14 @@ function withUsualPrompts(lines: readonly string[]): string[] {
 }
 
 /** Returns the segments of a code block. `lead` is the prose in front of it. */
-export function readCode({ info, text }: Fence, lead: string, readsMarkers: boolean): Stretch[] {
-  const file = (path?: string): Stretch[] => [{ kind: 'file', text, command: '', path }];
+export function readCode({ info, text }: Fence, lead: string, readsMarkers: boolean): Segment[] {
+  const file = (path?: string): Segment[] => [{ kind: 'file', text, command: '', path }];
   const [, attribute, path] = FILE_ATTRIBUTE.exec(info) ?? [];
   // A Labspace saves relative to its project, wherever the terminal is.
   if (path) return file(attribute === 'save-as' && !/^[~/]/.test(path) ? `~/${path}` : path);
   if (/no-run-button|^output\b|\{\{\}\}/.test(info)) return [{ kind: 'output', text, command: '' }];
   const lines = text.split('\n');
-  const prompted = readsMarkers ? withUsualPrompts(lines) : lines;
+  const prompted = readsMarkers ? markersAsPrompts(lines) : lines;
   const first = prompted.find((line) => line.trim() && (!isComment(line) || /^# ?(cat|vim?|docker) /.test(line))) ?? '';
   const terminal = /(?:\.term|\bHOST)([1-9])\b/.exec(info)?.[1];
   const isMarked = terminal !== undefined || /\{\{ ?exec/.test(info);
@@ -111,29 +111,27 @@ export function readCode({ info, text }: Fence, lead: string, readsMarkers: bool
     if (name || (type && !type.mayBeOutput && !beginsWithCommand)) return file(type?.isExcerpt ? '' : name);
   }
   if (names.at(-1)?.endsWith('.env') && lines.every((line) => /^(\w+=|#|$)/.test(line))) return file(names.at(-1));
-  const stretches = readSession(prompted, lines, isMarked, readsMarkers);
-  return terminal
-    ? stretches.map((stretch) => ({ ...stretch, host: `node${terminal}`, isAtTerminal: true }))
-    : stretches;
+  const segments = readTranscript(prompted, lines, isMarked, readsMarkers);
+  return terminal ? segments.map((segment) => ({ ...segment, host: `node${terminal}`, isAtTerminal: true })) : segments;
 }
 
 /**
  * Reads a terminal transcript. Continuation lines come from `written`. `isMarked` means that it is marked to be run.
  */
-function readSession(
+function readTranscript(
   lines: readonly string[],
   written: readonly string[],
   isMarked: boolean,
   readsMarkers: boolean,
-): Stretch[] {
+): Segment[] {
   const isOtherCommand = (line: string): boolean =>
     /^\$ /.test(line) || (/^\S/.test(line) && looksLikeCommand(line)) || (readsMarkers && !!promptOf(line)?.host);
   const isHashPrompt = !isMarked && !lines.some(isOtherCommand);
   const isWhole = (line: string): boolean =>
-    isWholeCommand(line.slice(0, MAX_EXAMINED)) || (readsMarkers && remoteCommand(line) !== undefined);
-  const stretches: Stretch[] = [];
+    isWholeCommand(line.slice(0, MAX_EXAMINED_LENGTH)) || (readsMarkers && remoteCommand(line) !== undefined);
+  const segments: Segment[] = [];
   let pending: string[] = [];
-  let isPrinting = false;
+  let isInOutput = false;
   let hasPrompts = false;
   let host: string | undefined;
   const flush = (): void => {
@@ -141,7 +139,7 @@ function readSession(
       .join('\n')
       .replace(/^\s*\n/, '')
       .trimEnd();
-    if (text) stretches.push({ kind: 'output', text, command: '' });
+    if (text) segments.push({ kind: 'output', text, command: '' });
     pending = [];
   };
   for (let at = 0; at < lines.length; at++) {
@@ -150,39 +148,39 @@ function readSession(
     const typed = prompt?.rest ?? line.trimStart();
     host = prompt?.host ?? host;
     hasPrompts ||= prompt !== null;
-    const previous = stretches.at(-1)?.command ?? '';
+    const previous = segments.at(-1)?.command ?? '';
     const isAnswer = hasPrompts && (isInit(previous) || previous.includes('join-token'));
     const isQuoted =
       /swarm join\s/.test(typed) &&
       !(readsMarkers && remoteCommand(typed)) &&
       (isAnswer || pending.slice(-3).some((above) => /To add a|following command/.test(above)));
-    const isBare = isPrinting || hasPrompts ? isWhole(line) : isMarked || looksLikeCommand(line);
+    const isBare = isInOutput || hasPrompts ? isWhole(line) : isMarked || looksLikeCommand(line);
     if (typed === '' || isComment(typed)) pending.push(prompt ? typed : line);
     else if (isUsage(typed) || !(prompt || (isBare && !isQuoted))) {
       pending.push(line);
-      isPrinting = true;
+      isInOutput = true;
     } else {
       const comments = pending.splice(pending.findLastIndex((above) => above.trim() !== '' && !isComment(above)) + 1);
       flush();
       const whole = readCommand(withRemarkAsComment(typed), written, at);
       at += whole.length - 1;
-      stretches.push({
-        ...commandStretch(whole.join('\n').trimEnd()),
+      segments.push({
+        ...commandSegment(whole.join('\n').trimEnd()),
         comments: comments.map(asComment).join('\n').trim(),
         host,
         isInContainer: prompt?.isInContainer ?? false,
       });
-      isPrinting = false;
+      isInOutput = false;
     }
   }
-  const last = stretches.at(-1);
-  if (last && !isPrinting) last.text = [last.text, ...pending.map(asComment)].join('\n').trimEnd();
+  const last = segments.at(-1);
+  if (last && !isInOutput) last.text = [last.text, ...pending.map(asComment)].join('\n').trimEnd();
   else flush();
-  return stretches;
+  return segments;
 }
 
 function withRemarkAsComment(line: string): string {
-  const { command, remark } = beforeArrow(line);
+  const { command, remark } = splitAtArrow(line);
   return remark ? `${command} # ${remark}` : line.replace(/^(docker [^#'"(]* )(\([^()]* [^() ]*\))$/, '$1# $2');
 }
 
@@ -197,7 +195,7 @@ function readCommand(first: string, lines: readonly string[], at: number): strin
     const isRemark = whole.at(-2)?.endsWith('\\') && !scanner.isLiteral && /^\s*#/.test(line);
     if (isRemark) whole[whole.length - 1] = '  \\';
     const next = lines[at + whole.length];
-    if (REST_OF_JOIN.test(next ?? '') && isJoin(flatten(first)) && !whole.at(-1)!.endsWith('\\'))
+    if (REST_OF_JOIN.test(next ?? '') && isJoin(normalizeCommand(first)) && !whole.at(-1)!.endsWith('\\'))
       whole[whole.length - 1] += ' \\';
     scanner.read(whole.at(-1)!);
     if (!scanner.isOpen || next === undefined || (!scanner.isLiteral && next.startsWith('$ '))) return whole;

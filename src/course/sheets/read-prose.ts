@@ -5,27 +5,27 @@ import { withoutImageData } from '../format/markdown/images.ts';
 import { inlineOf } from '../format/markdown/read-inline.ts';
 import { isWholeCommand, looksLikeCommand } from './command-shapes.ts';
 import { isHereDocumentOf } from './commands.ts';
-import { dedent, FENCE_MARK, type Fence, takeFences } from './fences.ts';
+import { dedent, extractFences, FENCE_MARK, type Fence } from './fences.ts';
 import { editedFile } from './file-shapes.ts';
 import { decodeEntities, htmlAsMarkdown } from './html.ts';
 import { commandInProse } from './marked-commands.ts';
 import { type PageLink, pageUrl, withPortLinks } from './page-links.ts';
 import { anchorKey, isPageLink } from './pages.ts';
-import { commandStretch, promptOf, readCode, type Stretch } from './read-code.ts';
-import type { Part, SheetBlock, SheetInline } from './sheet.ts';
+import { commandSegment, promptOf, readCode, type Segment } from './read-code.ts';
+import type { SheetBlock, SheetInline, SheetPart } from './sheet.ts';
 
 /** A code block, or a command within a sentence. */
 export interface Listing {
   /** The end of the text between the previous code block and this one. */
-  lead: string;
+  precedingText: string;
   page: number;
-  stretches: Stretch[];
+  segments: Segment[];
   /** The same array as in its block, which `readSheet` fills. */
-  parts: Part[];
+  parts: SheetPart[];
   inline?: Extract<SheetInline, { kind: 'command' }>;
 }
 
-const MAX_LEAD = 300;
+const MAX_PRECEDING_TEXT = 300;
 /** The lexer takes quadratic time for marks that do not pair up. A text with more of them is shown as it is. */
 const MAX_MARKS = 150;
 
@@ -56,7 +56,7 @@ export class ProseReader {
 
   constructor(body: string, context: PageContext) {
     this.#context = context;
-    const { lines, fences } = takeFences(body);
+    const { lines, fences } = extractFences(body);
     const { text, imageData } = withoutImageData(lines.join('\n'), 0);
     this.#fences = fences;
     this.#imageData = imageData;
@@ -129,12 +129,12 @@ export class ProseReader {
       .map((inline) => inline.text)
       .join('')
       .trim();
-    if (text) this.#lead = `${text.slice(-MAX_LEAD)}\n`;
+    if (text) this.#lead = `${text.slice(-MAX_PRECEDING_TEXT)}\n`;
     return text ? [{ kind: 'heading', depth, text }] : [];
   }
 
   #code(fence: Fence): SheetBlock[] {
-    const above = this.#lead === '' ? this.listings.at(-1)?.stretches.at(-1) : undefined;
+    const above = this.#lead === '' ? this.listings.at(-1)?.segments.at(-1) : undefined;
     if (above?.kind === 'command' && isHereDocumentOf(above.text, fence.text)) {
       above.text += `\n${fence.text}`;
       return [];
@@ -142,11 +142,11 @@ export class ProseReader {
     const path = editedFile(above?.command ?? '');
     // A script looks like commands. Only the editor just above it shows that it is a file.
     const isScript = path?.endsWith('.sh') && !fence.text.includes(path) && !promptOf(fence.text);
-    const stretches: Stretch[] = isScript
+    const segments: Segment[] = isScript
       ? [{ kind: 'file', text: fence.text, command: '', path }]
       : readCode(fence, this.#lead, this.#context.readsMarkers);
-    const listing: Listing = { lead: this.#lead, page: this.#context.page, stretches, parts: [] };
-    if (listing.stretches.length === 0) return [];
+    const listing: Listing = { precedingText: this.#lead, page: this.#context.page, segments, parts: [] };
+    if (listing.segments.length === 0) return [];
     this.listings.push(listing);
     this.#lead = '';
     return [{ kind: 'code', parts: listing.parts }];
@@ -188,7 +188,7 @@ export class ProseReader {
     const text = lexer
       .inlineTokens(withPortLinks(source).replace(/\{:[^{}]*\}|\{\{(copy|open)?\}\}/g, ''))
       .flatMap((token) => this.#inline(token as MarkedToken));
-    this.#lead = `${this.#lead}${text.map((inline) => inline.text).join('')}\n`.slice(-MAX_LEAD);
+    this.#lead = `${this.#lead}${text.map((inline) => inline.text).join('')}\n`.slice(-MAX_PRECEDING_TEXT);
     return text;
   }
 
@@ -224,7 +224,7 @@ export class ProseReader {
       text: command,
       part: { id: '', kind: 'command', text: command, host: '', path: '', page },
     };
-    this.listings.push({ lead: '', page, stretches: [commandStretch(command)], parts: [], inline });
+    this.listings.push({ precedingText: '', page, segments: [commandSegment(command)], parts: [], inline });
     return [inline];
   }
 }

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { readLessonFile } from '../format/lesson-formats.ts';
 import { MAX_LESSON } from '../format/lesson-schema.ts';
 import { BadLesson } from '../format/markdown/mistake.ts';
-import { commandsOf } from './commands.ts';
+import { splitCommands } from './commands.ts';
 import { filledText, fillIn } from './fill-in.ts';
 import { isSheet } from './is-sheet.ts';
 import { lessonDraft } from './lesson-draft.ts';
 import { readSheet } from './read-sheet.ts';
 import type { SheetDocument } from './sheet.ts';
-import { setupProblem } from './sheet-start.ts';
+import { setupProblem } from './sheet-scenario.ts';
 
 const PROMPTS = readFileSync('src/testing/testdata/sheets/prompts.md', 'utf8');
 const documentOf = (source: string, more: Partial<SheetDocument> = {}): SheetDocument => ({
@@ -58,7 +58,7 @@ test.each([
   'a |\n  b',
   "ping <the host's name>",
 ])('%j is one command', (command) => {
-  expect(commandsOf(`# first\n${command}\n\nls`)).toEqual([command, 'ls']);
+  expect(splitCommands(`# first\n${command}\n\nls`)).toEqual([command, 'ls']);
 });
 
 test.each([

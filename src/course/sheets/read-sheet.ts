@@ -4,16 +4,16 @@ import { LAPTOP } from '../../protocol/start.ts';
 import { MAX_LESSON } from '../format/lesson-schema.ts';
 import { BadLesson } from '../format/markdown/mistake.ts';
 import { hostAddresses, printedAddresses, printedRows, tokenRoles } from './authors-swarm.ts';
-import { buttonlessIn } from './buttonless.ts';
-import { onlyShowPatterns } from './command-patterns.ts';
-import { unfoldContainerShells } from './container-shells.ts';
+import { commandsWithoutButton } from './buttonless.ts';
+import { disableCommandPatterns } from './command-patterns.ts';
+import { rewriteContainerShells } from './container-shells.ts';
 import { continuedSetup, correctHostTypos, guessSetup } from './guess-setup.ts';
 import { splitFrontMatter } from './is-sheet.ts';
 import { nameFiles } from './name-files.ts';
-import { Placement } from './place-commands.ts';
+import { HostAssignment } from './place-commands.ts';
 import { type Listing, ProseReader } from './read-prose.ts';
 import { moveRemoteCommands } from './remote-commands.ts';
-import type { Part, Sheet, SheetBlock, SheetDocument } from './sheet.ts';
+import type { Sheet, SheetBlock, SheetDocument, SheetPart } from './sheet.ts';
 
 /** Matches the name that a command or a stack file gives to a container or service. */
 const GIVEN_NAME = /(?<=(?:--name[ =]|container_name: )["']?)[\w.-]+|(?<=^ {0,16})[\w-]+(?=: *$)/gm;
@@ -26,30 +26,36 @@ export function readSheet(document: SheetDocument): Sheet {
   const listings = pages.flatMap(({ reader }) => reader.listings);
   // Commands within sentences are asides, unless the sheet has no others.
   const hasBlocks = listings.some(
-    ({ inline, stretches }) => !inline && stretches.some(({ command }) => command.includes('docker')),
+    ({ inline, segments }) => !inline && segments.some(({ command }) => command.includes('docker')),
   );
   const steps = listings.filter(({ inline }) => !(inline && hasBlocks));
-  const stretches = steps.flatMap((listing) => listing.stretches);
-  if (!document.hasFormat1Parts) moveRemoteCommands(stretches);
-  unfoldContainerShells(stretches);
-  nameFiles(stretches);
-  onlyShowPatterns(stretches);
-  const tokens = tokenRoles(stretches);
-  if (!document.hasFormat1Parts) correctHostTypos(stretches);
+  const segments = steps.flatMap((listing) => listing.segments);
+  if (!document.hasFormat1Parts) moveRemoteCommands(segments);
+  rewriteContainerShells(segments);
+  nameFiles(segments);
+  disableCommandPatterns(segments);
+  const tokens = tokenRoles(segments);
+  if (!document.hasFormat1Parts) correctHostTypos(segments);
   const guess = guessSetup(steps, Math.max(...pages.map(({ terminals }) => terminals)), document.hasFormat1Parts);
-  const { hosts, home, roles, managers, daemons } = new Placement(steps, guess, tokens, document.hasFormat1Parts);
+  const {
+    hosts,
+    defaultHost: home,
+    roles,
+    managers,
+    daemons,
+  } = new HostAssignment(steps, guess, tokens, document.hasFormat1Parts);
 
   const setup =
     document.setup ?? (document.begun ? continuedSetup(document.begun, hosts) : { start: guess.start, hosts });
   const terminals = setup.start === 'laptop' ? [LAPTOP.name, ...setup.hosts] : setup.hosts;
-  const renamed = (host: string): string => setup.hosts[hosts.indexOf(host)] ?? terminals[0]!;
+  const currentNameOf = (host: string): string => setup.hosts[hosts.indexOf(host)] ?? terminals[0]!;
   for (const [index, listing] of listings.entries()) {
     for (const part of partsOf(listing, index, home)) {
       const { host = part.host, ...correction } = document.corrections[part.id] ?? {};
       // The user may have created further hosts. A choice lapses only if they have replaced the hosts.
       const isChosen =
         document.corrections[part.id]?.host !== undefined && (!document.setup || terminals.includes(host));
-      listing.parts.push({ ...part, ...correction, host: isChosen ? host : renamed(host) });
+      listing.parts.push({ ...part, ...correction, host: isChosen ? host : currentNameOf(host) });
     }
     if (listing.inline) listing.inline.part = listing.parts[0]!;
   }
@@ -63,7 +69,7 @@ export function readSheet(document: SheetDocument): Sheet {
       firstBlock: pages.slice(0, index).reduce((count, page) => count + page.blocks.length, 0),
       anchors,
     })),
-    buttonless: buttonlessIn(blocks, listings),
+    buttonless: commandsWithoutButton(blocks, listings),
     parts: steps.flatMap(({ parts }) => parts),
     setup,
     author: {
@@ -72,9 +78,9 @@ export function readSheet(document: SheetDocument): Sheet {
       roles,
       managers,
       daemons,
-      addresses: hostAddresses(body, stretches, hosts, daemons),
-      printedAddresses: printedAddresses(stretches),
-      rows: printedRows(stretches),
+      addresses: hostAddresses(body, segments, hosts, daemons),
+      printedAddresses: printedAddresses(segments),
+      rows: printedRows(segments),
       names: new Set(body.match(GIVEN_NAME)),
       computed: new Set(body.match(/\b\w+(?=="?(?:\$\(|`))/g)),
       variables: new Set(body.match(/\b\w+(?==)|(?<=\b(?:for|read) )\w+/g)),
@@ -107,12 +113,12 @@ function readPages(document: SheetDocument): ReadPage[] {
     if (source.includes('\0')) throw new BadLesson(t`This file is not text.`);
     const { front, body } = splitPage(source, document.hasFormat1Parts);
     const reader = new ProseReader(body, { page, location, readsMarkers: !document.hasFormat1Parts });
-    const stated = /^title *[:=](.*)/m
+    const frontMatterTitle = /^title *[:=](.*)/m
       .exec(front)?.[1]
       ?.trim()
       .replace(/^(["'])(.*)\1$/, '$2');
     const heading = reader.blocks.find((block) => block.kind === 'heading');
-    const title = (given || stated || heading?.text || '').slice(0, 200);
+    const title = (given || frontMatterTitle || heading?.text || '').slice(0, 200);
     const read = { body, title, reader, terminals: Number(/^terms: *(\d+)/m.exec(front)?.[1] ?? 0) };
     if (page === 0) return { ...read, blocks: reader.blocks, anchors: reader.anchors };
     const own = reader.blocks.slice(heading === reader.blocks[0] && heading?.text === title ? 1 : 0);
@@ -124,9 +130,9 @@ function readPages(document: SheetDocument): ReadPage[] {
 }
 
 /** Groups a listing's segments into parts. Consecutive commands on one host share a part, and so a button. */
-function partsOf({ stretches, page }: Listing, index: number, home: string): Part[] {
-  const parts: Part[] = [];
-  for (const { kind, text: own, comments, host = home, path = '' } of stretches) {
+function partsOf({ segments, page }: Listing, index: number, home: string): SheetPart[] {
+  const parts: SheetPart[] = [];
+  for (const { kind, text: own, comments, host = home, path = '' } of segments) {
     const text = comments ? `${comments}\n${own}` : own;
     const last = parts.at(-1);
     if (last?.kind === kind && kind !== 'file' && last.host === host) last.text += `\n${text}`;

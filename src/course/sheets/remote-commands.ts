@@ -2,9 +2,9 @@
  * Tutorials reach their hosts through Multipass, Vagrant, `DOCKER_HOST`, or containers that run Docker. None of these
  * is simulated, so this file moves such a command of a lab sheet to the terminal of its host.
  */
-import { isInit, isJoin, remoteCommand, WRAPPER } from './command-shapes.ts';
-import { onlyShow } from './name-files.ts';
-import { commandStretch, type Stretch } from './read-code.ts';
+import { isInit, isJoin, REMOTE_PREFIX, remoteCommand } from './command-shapes.ts';
+import { removeRunButton } from './name-files.ts';
+import { commandSegment, type Segment } from './read-code.ts';
 
 const SHELL = /^(?:\/bin\/)?(?:ba|a)?sh$/;
 /** Matches a change of `DOCKER_HOST`, except to port 2376, on which the simulated hosts do listen. */
@@ -12,8 +12,8 @@ const SETS_DOCKER_HOST =
   /^(?:export DOCKER_HOST=["']?(?:(?:tcp|ssh):\/\/)?(?:\w+@)?([\w.-]*)(?::2375)?["']?|unset DOCKER_HOST)$/;
 const CREATES_HOST = /^(?:multipass launch|docker (?:container )?run)\b.* (?:--name|-n)[ =]([\w.-]+)/;
 
-export function moveRemoteCommands(stretches: readonly Stretch[]): void {
-  const commands = stretches.filter(({ kind }) => kind === 'command');
+export function moveRemoteCommands(segments: readonly Segment[]): void {
+  const commands = segments.filter(({ kind }) => kind === 'command');
   // A container is a host only if it enters a swarm.
   const hosts = new Set(
     commands.flatMap(({ text, command }) => {
@@ -24,16 +24,16 @@ export function moveRemoteCommands(stretches: readonly Stretch[]): void {
   // The rest of a longer command, and variables, belong to the reader's own shell.
   const bySsh = (wrapper: string, machine?: string, container?: string): string =>
     machine !== undefined || hosts.has(container!) ? `docker-machine ssh ${machine ?? container} ` : wrapper;
-  for (const stretch of commands) {
-    const remote = remoteCommand(stretch.text);
+  for (const segment of commands) {
+    const remote = remoteCommand(segment.text);
     const isMoved = remote !== undefined && hosts.has(remote.host) && !remote.inner.includes('$');
-    const own = isMoved ? remote.inner.replace(SHELL, `ssh ${remote.host}`) : stretch.text;
-    const text = own.replace(WRAPPER, bySsh);
-    if (text !== stretch.text) Object.assign(stretch, commandStretch(text), isMoved && { host: remote.host });
-    if (hosts.has(CREATES_HOST.exec(stretch.command)?.[1] ?? '')) onlyShow(stretch);
+    const unwrapped = isMoved ? remote.inner.replace(SHELL, `ssh ${remote.host}`) : segment.text;
+    const text = unwrapped.replace(REMOTE_PREFIX, bySsh);
+    if (text !== segment.text) Object.assign(segment, commandSegment(text), isMoved && { host: remote.host });
+    if (hosts.has(CREATES_HOST.exec(segment.command)?.[1] ?? '')) removeRunButton(segment);
   }
-  for (const stretch of commands) {
-    const match = SETS_DOCKER_HOST.exec(stretch.command);
-    if (match) stretch.dockerHost = match[1]?.replace(/^(localhost|127\..*)$/, '') ?? '';
+  for (const segment of commands) {
+    const match = SETS_DOCKER_HOST.exec(segment.command);
+    if (match) segment.dockerHost = match[1]?.replace(/^(localhost|127\..*)$/, '') ?? '';
   }
 }

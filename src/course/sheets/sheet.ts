@@ -11,12 +11,12 @@ export type SheetInline =
   /** A link to a heading or to another page. `page` is the index of the page that it stands on. */
   | { kind: 'jump'; text: string; href: string; page: number }
   /** A whole command within a sentence. */
-  | { kind: 'command'; text: string; part: Part };
+  | { kind: 'command'; text: string; part: SheetPart };
 
 export type SheetText = readonly SheetInline[];
 
 /** A section of a code block that has one button at most. */
-export interface Part {
+export interface SheetPart {
   /** Unique, and derived from the position in the file. Saved corrections refer to it. */
   id: string;
   kind: 'command' | 'file' | 'output';
@@ -39,9 +39,9 @@ export type SheetBlock =
   | { kind: 'table'; head: readonly SheetText[]; rows: readonly (readonly SheetText[])[] }
   /** `address` is as the sheet has it, and is not checked. */
   | { kind: 'image'; alt: string; address: string }
-  | { kind: 'code'; parts: readonly Part[] };
+  | { kind: 'code'; parts: readonly SheetPart[] };
 
-export interface Setup {
+export interface SheetSetup {
   /** With `laptop`, the sheet creates its `hosts` itself. */
   start: 'hosts' | 'swarm' | 'laptop';
   hosts: readonly string[];
@@ -52,12 +52,12 @@ export interface Sheet {
   title: string;
   blocks: readonly SheetBlock[];
   /** The parts of all code blocks, in order. If none has a `docker` command, also the commands within sentences. */
-  parts: readonly Part[];
+  parts: readonly SheetPart[];
   /** The blocks of all pages follow one another. An anchor's block is counted from the page's first. */
   pages: readonly { firstBlock: number; anchors: ReadonlyMap<string, number>; links: readonly string[] }[];
   /** The commands that got no button, with the index of their block. */
   buttonless: readonly { command: string; block: number }[];
-  setup: Setup;
+  setup: SheetSetup;
   author: AuthorsSwarm;
 }
 
@@ -104,13 +104,13 @@ export interface SheetDocument {
   /** The further pages. */
   pages?: readonly SheetPage[];
   /** The user's choice of hosts, which replaces the guess. */
-  setup?: Setup;
+  setup?: SheetSetup;
   /** The setup of the cluster that was running when the last page was added. It only gains hosts. */
-  begun?: Setup;
+  begun?: SheetSetup;
   /** Set if saved by format 1, whose part ids skip the commands behind markers, and which added fewer joins. */
   hasFormat1Parts?: true;
   /** The user's corrections, by the id of their part. */
-  corrections: Readonly<Record<string, Partial<Omit<Part, 'id'>>>>;
+  corrections: Readonly<Record<string, Partial<Omit<SheetPart, 'id'>>>>;
   /** The user's own values, by the `key` of their piece. */
   values: Readonly<Record<string, string>>;
   /** The files that the sheet would clone, by their paths within the folder. */
@@ -118,7 +118,7 @@ export interface SheetDocument {
 }
 
 /** A piece of a filled-in text: either literal, or a value that replaces what the author has `written`. */
-export type Piece =
+export type FilledPiece =
   | string
   | {
       key: string;

@@ -4,7 +4,7 @@ import type { MachineView, Snapshot } from '../../protocol/snapshot.ts';
 import { isLaptop } from '../../protocol/start.ts';
 import { isJoin } from './command-shapes.ts';
 import { roleNamed } from './place-commands.ts';
-import type { Piece, Sheet } from './sheet.ts';
+import type { FilledPiece, Sheet } from './sheet.ts';
 import { taskAddressValue } from './task-addresses.ts';
 
 type Machine = Pick<MachineView, 'name' | 'address' | 'power' | 'role' | 'containers'>;
@@ -20,7 +20,7 @@ export interface FillContext {
 }
 
 /** A word of the sheet with its context. `command` is empty in a file, and `daemon` is the host that it acts on. */
-export interface Place extends FillContext {
+export interface WordInContext extends FillContext {
   written: string;
   before: string;
   after: string;
@@ -29,12 +29,18 @@ export interface Place extends FillContext {
 }
 
 /** The replacement for a word. Without a `key`, the written word is the key. */
-export type Found = Omit<Exclude<Piece, string>, 'key' | 'written'> & { key?: string };
+export type Replacement = Omit<Exclude<FilledPiece, string>, 'key' | 'written'> & { key?: string };
 
-export const renamed = (host: string, { sheet }: FillContext): string =>
+export const simulatedHostName = (host: string, { sheet }: FillContext): string =>
   sheet.setup.hosts[sheet.author.hosts.indexOf(host)] ?? host;
 
-export function tokenValue({ written, sheet: { author, setup }, command, daemon, snapshot }: Place): Found {
+export function tokenValue({
+  written,
+  sheet: { author, setup },
+  command,
+  daemon,
+  snapshot,
+}: WordInContext): Replacement {
   const isPlaceholder = !/^SWMTKN-1-[a-z\d]{20}/.test(written) && !/from|du |del /i.test(written);
   const remote = /^ssh (?:-\w \S+ )*(?:\S+@)?(\S+) /.exec(command)?.[1];
   const role =
@@ -57,12 +63,12 @@ export function tokenValue({ written, sheet: { author, setup }, command, daemon,
   };
 }
 
-const managerOf = ({ snapshot }: Place): Machine | undefined =>
+const managerOf = ({ snapshot }: WordInContext): Machine | undefined =>
   snapshot.machines.find(({ role, power }) => role === 'manager' && power);
 
-export function joinValue(place: Place): Found {
-  const { choices: _choices, ...token } = tokenValue(place);
-  const manager = managerOf(place);
+export function joinValue(word: WordInContext): Replacement {
+  const { choices: _choices, ...token } = tokenValue(word);
+  const manager = managerOf(word);
   return {
     ...token,
     value: token.value && manager ? `docker swarm join --token ${token.value} ${manager.address}:2377` : null,
@@ -70,16 +76,16 @@ export function joinValue(place: Place): Found {
 }
 
 /** The host that a placeholder such as `<worker1-ip>` names. */
-export function hostNamedIn(place: Place): string | undefined {
+export function hostNamedIn(word: WordInContext): string | undefined {
   const letters = (text: string): string =>
     text
       .toLowerCase()
       .replace('[[host', 'node')
       .replace(/[^a-z\d]/g, '');
-  const host = place.sheet.author.hosts
+  const host = word.sheet.author.hosts
     .toSorted((a, b) => b.length - a.length)
-    .find((name) => letters(place.written).includes(letters(name)));
-  return host && renamed(host, place);
+    .find((name) => letters(word.written).includes(letters(name)));
+  return host && simulatedHostName(host, word);
 }
 
 /** Matches the text in front of the host that a client connects to. */
@@ -90,32 +96,32 @@ export const IN_CONTAINER = /\bdocker (container )?(exec|run) /;
 const NOT_A_NODE = /container|task|service|vip|virtual|nfs|registry|domain|proxy/i;
 
 /** Returns null for an address that does not seem to be a host's. */
-export function addressValue(place: Place, isPlaceholder: boolean): Found | null {
-  const { written, before, after, command, daemon, snapshot, sheet } = place;
+export function addressValue(word: WordInContext, isPlaceholder: boolean): Replacement | null {
+  const { written, before, after, command, daemon, snapshot, sheet } = word;
   const machines = snapshot.machines.filter((machine) => !isLaptop(machine) || machine.role !== null);
-  const of = (host: string): Found => {
+  const addressOfHost = (host: string): Replacement => {
     const address = snapshot.machines.find(({ name }) => name === host)?.address;
     if (!address) return { value: null, why: t`The host ${host} does not exist yet.` };
     return { value: address, choices: machines.map(({ name, address: value }) => ({ value, label: name })) };
   };
   if (/^(0|127)\./.test(written) || command.includes('docker-machine create')) return null;
-  if (/-addr[ =]["']?$/.test(before)) return { ...of(daemon), key: `${daemon} ${written}` };
-  const manager = managerOf(place)?.name ?? sheet.setup.hosts[0] ?? daemon;
-  if (isJoin(command) || after.startsWith(':2377')) return of(manager);
+  if (/-addr[ =]["']?$/.test(before)) return { ...addressOfHost(daemon), key: `${daemon} ${written}` };
+  const manager = managerOf(word)?.name ?? sheet.setup.hosts[0] ?? daemon;
+  if (isJoin(command) || after.startsWith(':2377')) return addressOfHost(manager);
   if (isPlaceholder) {
     if (NOT_A_NODE.test(written)) return { value: null };
     const worker = roleNamed(written) === 'Worker' ? machines.find(({ role }) => role === 'worker') : undefined;
     const other = /other/i.test(written) ? machines.findLast(({ name, role }) => name !== daemon && role) : undefined;
     if (/(?<![a-z])port/i.test(written)) return { value: null };
-    return of(hostNamedIn(place) ?? (worker ?? other)?.name ?? manager);
+    return addressOfHost(hostNamedIn(word) ?? (worker ?? other)?.name ?? manager);
   }
   if (/--(gateway|ip|dns)[ =]$/.test(before)) return null;
   const owner = sheet.author.addresses.get(written);
-  if (owner) return of(renamed(owner, place));
+  if (owner) return addressOfHost(simulatedHostName(owner, word));
   if (written.startsWith('10.') && IN_CONTAINER.test(before) && BEFORE_TARGET.test(before))
-    return taskAddressValue(place, (host) => renamed(host, place));
+    return taskAddressValue(word, (host) => simulatedHostName(host, word));
   // The routing mesh answers on every node, so any of them can stand in for one that the sheet does not identify.
-  const isVisited =
+  const isRequested =
     /^(curl |wget |https?:)/.test(command) && !/^(172\.1[78]\.0|169\.254|10\.0\.\d|(\d)\.\2)\./.test(written);
-  return isVisited && !machines.some(({ address }) => address === written) ? of(manager) : null;
+  return isRequested && !machines.some(({ address }) => address === written) ? addressOfHost(manager) : null;
 }

@@ -1,5 +1,5 @@
 /** Finds the overlay address of a task or service that replaces one that a lab sheet's author looked up. */
-import type { Found, Place } from './swarm-values.ts';
+import type { Replacement, WordInContext } from './swarm-values.ts';
 
 export interface TaskAddress {
   value: string;
@@ -12,9 +12,9 @@ export interface TaskAddress {
   host: string | null;
 }
 
-export function taskAddresses({ network, tasks }: Place['snapshot']): TaskAddress[] {
+export function taskAddresses({ network, tasks }: WordInContext['snapshot']): TaskAddress[] {
   const ingress = network?.overlays.find((overlay) => overlay.ingress)?.network;
-  const ofTasks = (network?.endpoints ?? []).flatMap(({ name: container, task: id, machine, interfaces }) => {
+  const taskEntries = (network?.endpoints ?? []).flatMap(({ name: container, task: id, machine, interfaces }) => {
     const task = tasks.find((one) => one.id === id);
     const owner = task?.serviceName ?? container;
     const name = task?.slot ? `${owner}.${task.slot}` : owner;
@@ -31,7 +31,7 @@ export function taskAddresses({ network, tasks }: Place['snapshot']): TaskAddres
   const virtual = (network?.balancers ?? [])
     .filter(({ network: on }) => on !== ingress)
     .map(({ virtualIp, name }) => ({ value: virtualIp, label: `${name} (VIP)`, name, owner: name, host: null }));
-  const all = [...new Map([...ofTasks, ...virtual].map((one) => [one.value, one])).values()];
+  const all = [...new Map([...taskEntries, ...virtual].map((one) => [one.value, one])).values()];
   return all.map((one) => ({ ...one, label: `${one.label} ${one.value}` }));
 }
 
@@ -40,24 +40,27 @@ const SHOWS_OWN_CONTAINERS = /^docker (network inspect|container inspect|inspect
 const NAMES_VIRTUAL_IP = /VirtualIPs|"VIP": *"$|(nslookup|dig|drill|ping) (\S+ )*(?!tasks\.)[a-z][\w-]*\n/;
 
 /** Narrows the candidates by the text printed around the address. The user chooses unless exactly one is left. */
-export function taskAddressValue(place: Place, renamed: (host: string) => string): Found {
-  const { written, snapshot, sheet } = place;
+export function taskAddressValue(occurrence: WordInContext, toSimulatedName: (host: string) => string): Replacement {
+  const { written, snapshot, sheet } = occurrence;
   const all = taskAddresses(snapshot);
   const { host = '', command = '', before = '' } = sheet.author.printedAddresses.get(written) ?? {};
   const words = `${command} ${before}`.match(/[\w.-]+/g) ?? [];
-  const names = (word: string, name: string): boolean => `.${word}.`.replace(/^\.tasks/, '').startsWith(`.${name}.`);
-  const nearest = words.findLast((word) => all.some(({ owner }) => names(word, owner))) ?? '';
+  const refersTo = (word: string, name: string): boolean => `.${word}.`.replace(/^\.tasks/, '').startsWith(`.${name}.`);
+  const nearest = words.findLast((word) => all.some(({ owner }) => refersTo(word, owner))) ?? '';
   const isVirtual = NAMES_VIRTUAL_IP.test(`${command}\n${before}`);
   const clues: ((candidate: TaskAddress) => boolean)[] = [
-    ({ owner }) => names(nearest, owner),
+    ({ owner }) => refersTo(nearest, owner),
     (candidate) => command !== '' && (candidate.host === null) === isVirtual,
-    (candidate) => SHOWS_OWN_CONTAINERS.test(command) && candidate.host === renamed(host),
-    ({ name, owner }) => name !== owner && names(nearest, name),
+    (candidate) => SHOWS_OWN_CONTAINERS.test(command) && candidate.host === toSimulatedName(host),
+    ({ name, owner }) => name !== owner && refersTo(nearest, name),
     ({ value }) => value === written,
   ];
-  const left = clues.reduce((candidates, fits) => (candidates.some(fits) ? candidates.filter(fits) : candidates), all);
+  const remaining = clues.reduce(
+    (candidates, fits) => (candidates.some(fits) ? candidates.filter(fits) : candidates),
+    all,
+  );
   return {
-    value: left.length === 1 ? left[0]!.value : null,
+    value: remaining.length === 1 ? remaining[0]!.value : null,
     choices: all.map(({ value, label }) => ({ value, label })),
   };
 }

@@ -1,12 +1,12 @@
 /** Lists the files that a sheet's commands need. A web server does not list a folder, so these are fetched by name. */
-import { flatten } from './command-shapes.ts';
-import { commandsOf } from './commands.ts';
+import { normalizeCommand } from './command-shapes.ts';
+import { splitCommands } from './commands.ts';
 import { COMPOSE_NAMES, fileNamesIn } from './file-shapes.ts';
-import { dockerCall } from './marked-commands.ts';
-import type { Part } from './sheet.ts';
+import { parseDockerCall } from './marked-commands.ts';
+import type { SheetPart } from './sheet.ts';
 
 /** Resolves a path against a directory. Returns null if it leaves the folder, or is not literal. */
-export function joined(directory: string, path: string): string | null {
+export function resolvePath(directory: string, path: string): string | null {
   if (!/^[\w.~][\w./@+-]*$/.test(path)) return null;
   const segments: string[] = [];
   for (const segment of (path.startsWith('~') ? path.slice(1) : `${directory}/${path}`).split('/')) {
@@ -17,15 +17,15 @@ export function joined(directory: string, path: string): string | null {
 }
 
 /** Returns the paths that the commands use, relative to the directory in which the first part begins. */
-export function filesUsedBy(parts: readonly Part[]): string[] {
+export function filesUsedBy(parts: readonly SheetPart[]): string[] {
   const paths: (string | null)[] = [];
   let directory = '';
-  const commands = parts.flatMap(({ kind, text }) => (kind === 'command' ? commandsOf(text) : []));
-  for (const command of commands.flatMap((line) => flatten(line).split(/ ?(?:&&|;) ?/))) {
+  const commands = parts.flatMap(({ kind, text }) => (kind === 'command' ? splitCommands(text) : []));
+  for (const command of commands.flatMap((line) => normalizeCommand(line).split(/ ?(?:&&|;) ?/))) {
     const entered = /^cd(?: (\S+))?$/.exec(command);
-    if (entered) directory = joined(directory, entered[1] ?? '~') ?? directory;
+    if (entered) directory = resolvePath(directory, entered[1] ?? '~') ?? directory;
     // A directory exists only if it has a file.
-    paths.push(...(entered ? ['README.md'] : namesIn(command)).map((name) => joined(directory, name)));
+    paths.push(...(entered ? ['README.md'] : namesIn(command)).map((name) => resolvePath(directory, name)));
   }
   return [...new Set(paths.filter((path): path is string => Boolean(path)))];
 }
@@ -36,7 +36,7 @@ export const pathsWithin = (directory: string, paths: readonly string[]): string
 
 function namesIn(command: string): string[] {
   const names = fileNamesIn(command.replace(/> ?\S+/g, ''));
-  const operands = dockerCall(command)?.operands.map(([word]) => word) ?? [];
+  const operands = parseDockerCall(command)?.operands.map(([word]) => word) ?? [];
   if (/^docker (\w+ )?build /.test(command)) return [...names, `${operands[0] ?? '.'}/Dockerfile`];
   if (/^docker (secret|config) create /.test(command)) return operands.slice(1);
   return /^docker[ -]compose (?!-f)/.test(command) ? COMPOSE_NAMES : names;
@@ -60,5 +60,5 @@ export function filesUsedIn(path: string, text: string): string[] {
       ...(/\b(npm|yarn) /.test(text) ? ['package.json'] : []),
     ];
   else if (/\.sh$|package\.json$/.test(path)) names = fileNamesIn(text);
-  return names.flatMap((name) => joined(path.replace(/[^/]*$/, ''), name) || []);
+  return names.flatMap((name) => resolvePath(path.replace(/[^/]*$/, ''), name) || []);
 }

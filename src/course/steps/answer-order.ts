@@ -12,6 +12,6 @@ export interface AskedQuestion {
 export function answerOrder(count: number, { lesson, attempt, step }: AskedQuestion): number[] {
   const seed = [...`${lesson} ${attempt} ${step}`].reduce((hash, char) => Math.imul(hash, 31) + char.charCodeAt(0), 0);
   const rng = new Rng(seed);
-  const left = Array.from({ length: count }, (_, index) => index);
-  return Array.from({ length: count }, () => left.splice(rng.below(left.length), 1)[0]!);
+  const remaining = Array.from({ length: count }, (_, index) => index);
+  return Array.from({ length: count }, () => remaining.splice(rng.below(remaining.length), 1)[0]!);
 }

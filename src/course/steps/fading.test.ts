@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fadedCommand, formOf, patternsIn, wrongGaps } from './fading.ts';
+import { commandFormOf, fadedCommand, patternsIn, wrongGaps } from './fading.ts';
 
 const lineOf = ({ words }) => words.map((word) => word.text ?? '_').join(' ');
 
@@ -15,7 +15,7 @@ test.each([
   ],
 ])('%s fades', (command, line, task) => {
   const faded = fadedCommand(command);
-  expect([lineOf(faded), faded.task]).toEqual([line, task]);
+  expect([lineOf(faded), faded.instruction]).toEqual([line, task]);
 });
 
 test.each([
@@ -33,7 +33,7 @@ test('a command fades with each lesson that had it', () => {
   const [had, other] = ['do', 'solution'].map((block) =>
     patternsIn(`---\ntitle: T\n---\n## A\n\`\`\`${block}\nwait 1\nnode1: docker service ps db\n\`\`\`\n`),
   );
-  const forms = [[other], [other, had], [had, other, had]].map((met) => formOf(command, met));
+  const forms = [[other], [other, had], [had, other, had]].map((met) => commandFormOf(command, met));
   expect(forms).toEqual(['button', 'gaps', 'typed']);
 });
 

@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { fenceName, locateTokens, readMoves } from '../format/markdown/read-blocks.ts';
-import { moveOf } from '../format/move.ts';
+import { parseMove } from '../format/move.ts';
 
 export type CommandForm = 'button' | 'gaps' | 'typed';
 
@@ -18,12 +18,12 @@ export interface FadedCommand {
   /** Commands that differ only in their names and numbers have the same pattern. */
   pattern: string;
   /** The instruction that replaces the command. */
-  task: string;
+  instruction: string;
   words: readonly Word[];
 }
 
 /** `[a|b]` is a gap and its synonyms. Each `*` is a name or a number, which the task gets in order. */
-const TASKS: Readonly<Record<string, (...values: string[]) => string>> = {
+const INSTRUCTIONS: Readonly<Record<string, (...values: string[]) => string>> = {
   'docker [node] [ls|list]': () => t`List the nodes.`,
   'docker node [promote] *': (node) => t`Make \`${node}\` a manager.`,
   'docker node [demote] *': (node) => t`Make \`${node}\` a worker.`,
@@ -61,7 +61,7 @@ export function fadedCommand(command: string): FadedCommand | null {
   const written = command.split(' ');
   const detachAt = written[1] === 'service' ? written.findIndex((word) => DETACH.test(word)) : -1;
   const plain = written.filter((_, index) => index !== detachAt);
-  for (const [pattern, describe] of Object.entries(TASKS)) {
+  for (const [pattern, describe] of Object.entries(INSTRUCTIONS)) {
     const parts = pattern.split(' ');
     const match = new RegExp(`^${parts.map(wordPattern).join(' ')}$`).exec(plain.join(' '));
     if (!match) continue;
@@ -70,9 +70,13 @@ export function fadedCommand(command: string): FadedCommand | null {
       return synonyms ? { gap: [...new Set([text, ...synonyms])] } : { text };
     });
     const task = describe(...match.slice(1));
-    if (detachAt < 0) return { pattern, task, words };
+    if (detachAt < 0) return { pattern, instruction: task, words };
     const detached = t`Use \`-d\`, so that the command does not wait.`;
-    return { pattern, task: `${task} ${detached}`, words: words.toSpliced(detachAt, 0, { text: written[detachAt]! }) };
+    return {
+      pattern,
+      instruction: `${task} ${detached}`,
+      words: words.toSpliced(detachAt, 0, { text: written[detachAt]! }),
+    };
   }
   return null;
 }
@@ -80,15 +84,15 @@ export function fadedCommand(command: string): FadedCommand | null {
 /** Returns the patterns of the buttons in a lesson's Markdown. Reading every lesson in full would stall the page. */
 export function patternsIn(source: string): Set<string> {
   const moves = locateTokens(source.replace(/\r\n?/g, '\n'), 1).flatMap(({ token, line }) =>
-    token.type === 'code' && fenceName(token) === 'do' ? readMoves({ token, line }, null).map(moveOf) : [],
+    token.type === 'code' && fenceName(token) === 'do' ? readMoves({ token, line }, null).map(parseMove) : [],
   );
   const commands = moves.flatMap((move) => (move.kind === 'command' ? [move.command] : []));
   return new Set(commands.flatMap((command) => fadedCommand(command)?.pattern ?? []));
 }
 
-/** `met` has the patterns of each earlier lesson that the learner has completed. */
-export function formOf({ pattern }: FadedCommand, met: readonly ReadonlySet<string>[]): CommandForm {
-  const lessons = met.filter((patterns) => patterns.has(pattern)).length;
+/** `learned` has the patterns of each earlier lesson that the learner has completed. */
+export function commandFormOf({ pattern }: FadedCommand, learned: readonly ReadonlySet<string>[]): CommandForm {
+  const lessons = learned.filter((patterns) => patterns.has(pattern)).length;
   if (lessons >= LESSONS_UNTIL.typed) return 'typed';
   return lessons >= LESSONS_UNTIL.gaps ? 'gaps' : 'button';
 }

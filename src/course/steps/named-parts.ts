@@ -44,8 +44,8 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
 };
 
 /** The stems of the verbs that operate a control. */
-export const PRESS: string = '[Cc]lick|[Pp]ress|[Tt]ap|[Hh]it|[Kk]lick|[Dd]rück|[Tt]ippe';
-const USE = `${PRESS}|[Cc]hoose|[Ss]elect|[Oo]pen|[Uu]s(e|ing)|[Uu]n[dt]er|[Ww]ähle|[Öö]ffne|([Bb]en|[Nn])utze|Menü`;
+export const CLICK_VERBS: string = '[Cc]lick|[Pp]ress|[Tt]ap|[Hh]it|[Kk]lick|[Dd]rück|[Tt]ippe';
+const USE_VERBS = `${CLICK_VERBS}|[Cc]hoose|[Ss]elect|[Oo]pen|[Uu]s(e|ing)|[Uu]n[dt]er|[Ww]ähle|[Öö]ffne|([Bb]en|[Nn])utze|Menü`;
 
 /** Returns patterns for a part's labels used as controls. Many are also everyday words, as in "Add a label". */
 function mentionsOf(part: PagePart): RegExp[] {
@@ -54,8 +54,8 @@ function mentionsOf(part: PagePart): RegExp[] {
   const label = `(?<!\\p{L})(${labels.map((one) => one.replace(/[?…:].*/, '')).join('|')})(?!\\p{L})`;
   return [
     new RegExp(`(\\*\\*|["'“„‘»])(\\+ )?${label}`, 'u'),
-    new RegExp(`(?<!\\p{L})(${USE})(e|en|ing)?[ :][^.!?\\n]{0,60}${label}`, 'u'),
-    new RegExp(`(${PRESS})e? (on |auf )?${label}|${label}[ -](button|menu|menü|knopf|schaltfläche|[>→›])`, 'iu'),
+    new RegExp(`(?<!\\p{L})(${USE_VERBS})(e|en|ing)?[ :][^.!?\\n]{0,60}${label}`, 'u'),
+    new RegExp(`(${CLICK_VERBS})e? (on |auf )?${label}|${label}[ -](button|menu|menü|knopf|schaltfläche|[>→›])`, 'iu'),
   ];
 }
 

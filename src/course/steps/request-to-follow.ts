@@ -6,8 +6,11 @@ import { movesOf, type Step } from '../format/lesson.ts';
 /** Returns the latest request if it was sent from `since` on. In a loop, a failed request is preferred. */
 export function requestToFollow(step: Step, latest: TypedRequest | null, since: Micros): RequestRef | null {
   if (!step.follow || !latest) return null;
-  return [latest.run.lastFailed, latest.ref].find((ref) => ref && (looksBack(step) || ref.sentAt >= since)) ?? null;
+  return (
+    [latest.run.lastFailed, latest.ref].find((ref) => ref && (explainsEarlierRequest(step) || ref.sentAt >= since)) ??
+    null
+  );
 }
 
 /** Returns true for a step without actions or goals, which explains the request of an earlier one. */
-export const looksBack = (step: Step): boolean => !step.goals && movesOf(step).length === 0;
+export const explainsEarlierRequest = (step: Step): boolean => !step.goals && movesOf(step).length === 0;

@@ -4,9 +4,9 @@
  * controls for whatever the learner must do without a button.
  */
 import { isRaftMove } from '../../protocol/faults.ts';
-import { type Check, leavesOf } from '../format/check.ts';
+import { type Check, leafChecksOf } from '../format/check.ts';
 import { asksForHistory, buttonsOf, type Lesson, movesOf, type Step, solutionOf } from '../format/lesson.ts';
-import { type Move, moveOf } from '../format/move.ts';
+import { type Move, parseMove } from '../format/move.ts';
 import { DRAWING_LAYERS, DRAWINGS, LAYERS, PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
 import { hasKnownLanguage, namedParts } from './named-parts.ts';
 
@@ -14,10 +14,10 @@ import { hasKnownLanguage, namedParts } from './named-parts.ts';
 const CHALLENGE_PARTS: readonly PagePart[] = [...LAYERS, 'views', 'history', 'start', 'caption', 'problems', 'send'];
 
 /** The parts that following a request always needs: its path, its caption, and Previous and Next. */
-export const STORY_PARTS: readonly PagePart[] = ['tasks', 'network', 'caption', 'history'];
+export const FOLLOW_PARTS: readonly PagePart[] = ['tasks', 'network', 'caption', 'history'];
 
 /** The part that each control implies: the one that it is drawn in, or Start for Kill. */
-const COMES_WITH: Partial<Record<PagePart, PagePart>> = {
+const IMPLIED_PART: Partial<Record<PagePart, PagePart>> = {
   faults: 'start',
   scale: 'tasks',
   add: 'tasks',
@@ -33,47 +33,47 @@ export function hiddenParts(lesson: Lesson, index: number, networks: readonly st
   const step = lesson.steps[index];
   if (!step || !hasKnownLanguage(lesson)) return [];
   const unwanted = [...(lesson.hide ?? []), ...(step.hide ?? [])];
-  const soFar = lesson.steps.slice(0, index + 1);
-  const views = new Set(soFar.map(({ lens }, at) => lens ?? (at === 0 ? (lesson.lens ?? 'cluster') : null)));
+  const stepsSoFar = lesson.steps.slice(0, index + 1);
+  const views = new Set(stepsSoFar.map(({ lens }, at) => lens ?? (at === 0 ? (lesson.lens ?? 'cluster') : null)));
   views.delete(null);
-  const view = soFar.findLast(({ lens }) => lens)?.lens ?? lesson.lens;
+  const view = stepsSoFar.findLast(({ lens }) => lens)?.lens ?? lesson.lens;
   const isAboutRequests = step.follow === true || (view === 'network' && step.goals !== undefined);
-  const earlier = soFar.flatMap((one) => neededParts(one, networks));
+  const earlier = stepsSoFar.flatMap((one) => neededParts(one, networks));
   const offered: PagePart[] = [
     'cluster',
     // After a fault, Swarm waits for a long time, and the caption says what for.
-    ...when(
+    ...partsIf(
       solutionOf(step).some((move) => move.kind === 'fault' && !isRaftMove(move.fault)),
       'caption',
     ),
     // The caption names who answered a request. After `run`, that could give away the answer to the step's question.
-    ...when(isAboutRequests && !(step.run && step.predict), 'caption'),
+    ...partsIf(isAboutRequests && !(step.run && step.predict), 'caption'),
     ...LAYERS.filter((layer) => earlier.includes(layer)),
     ...(views.size > 1 ? (['views'] as const) : []),
     ...(step.kind === 'challenge' ? CHALLENGE_PARTS : []),
-    ...(soFar.some(({ kind }) => kind === 'challenge') ? LAYERS : []),
+    ...(stepsSoFar.some(({ kind }) => kind === 'challenge') ? LAYERS : []),
   ];
   const shown = new Set([...neededParts(step, networks), ...offered.filter((part) => !unwanted.includes(part))]);
   return PAGE_PARTS.filter((part) => !shown.has(part));
 }
 
 function neededParts(step: Step, networks: readonly string[]): PagePart[] {
-  const ownMoves = [...(step.solution ?? []), ...(step.alternative ?? [])].map(moveOf);
-  const checks = (step.goals ?? []).flatMap(({ check }) => leavesOf(check));
-  const isUnaided = step.solution !== undefined || buttonsOf(step).length === 0;
+  const movesWithoutButton = [...(step.solution ?? []), ...(step.alternative ?? [])].map(parseMove);
+  const checks = (step.goals ?? []).flatMap(({ check }) => leafChecksOf(check));
+  const actsWithoutButtons = step.solution !== undefined || buttonsOf(step).length === 0;
   const parts = [
     ...(step.show ?? []),
     ...namedParts(step, networks),
     ...settingParts(step),
-    ...when(usesCluster(step), 'cluster'),
+    ...partsIf(usesCluster(step), 'cluster'),
     ...movesOf(step).flatMap(moveLayers),
     ...checks.flatMap(checkLayers),
-    ...(isUnaided ? [...ownMoves.flatMap(moveControls), ...checks.flatMap(checkControls)] : []),
+    ...(actsWithoutButtons ? [...movesWithoutButton.flatMap(moveControls), ...checks.flatMap(checkControls)] : []),
   ];
-  return parts.flatMap((part) => [part, COMES_WITH[part] ?? part]);
+  return parts.flatMap((part) => [part, IMPLIED_PART[part] ?? part]);
 }
 
-const when = (condition: boolean, ...parts: PagePart[]): PagePart[] => (condition ? parts : []);
+const partsIf = (condition: boolean, ...parts: PagePart[]): PagePart[] => (condition ? parts : []);
 
 function usesCluster(step: Step): boolean {
   const { goals, kind, lens, panels, url, spotlight, draw, follow } = step;
@@ -83,11 +83,11 @@ function usesCluster(step: Step): boolean {
 function settingParts({ panels = [], url, time, draw = {}, follow = false }: Step): PagePart[] {
   return [
     ...DRAWINGS.flatMap((name) => (name in draw ? DRAWING_LAYERS[name] : [])),
-    ...when(asksForHistory(panels), 'history'),
-    ...when(panels.includes('terminal'), 'tasks', 'managers'),
-    ...when(panels.includes('browser') || url !== undefined || follow, 'tasks', 'network'),
-    ...when(time === 'steps', 'story'),
-    ...when(time === 'decisions', 'caption'),
+    ...partsIf(asksForHistory(panels), 'history'),
+    ...partsIf(panels.includes('terminal'), 'tasks', 'managers'),
+    ...partsIf(panels.includes('browser') || url !== undefined || follow, 'tasks', 'network'),
+    ...partsIf(time === 'steps', 'story'),
+    ...partsIf(time === 'decisions', 'caption'),
   ];
 }
 
@@ -100,13 +100,13 @@ function moveLayers(move: Move): PagePart[] {
     case 'clients':
       return ['network'];
     case 'fault':
-      return ['tasks', ...when(move.fault.kind !== 'container-crash', 'managers')];
+      return ['tasks', ...partsIf(move.fault.kind !== 'container-crash', 'managers')];
     case 'command':
       // Most commands work only on a manager, so whoever has a terminal must see the roles.
       return [
         'tasks',
         'managers',
-        ...when(/network|publish| -p |curl|wget|ping|nslookup|stack|compose/.test(move.command), 'network'),
+        ...partsIf(/network|publish| -p |curl|wget|ping|nslookup|stack|compose/.test(move.command), 'network'),
       ];
   }
 }
@@ -123,9 +123,9 @@ function moveControls(move: Move): PagePart[] {
       return [LINK_FAULT.test(move.fault.kind) ? 'tools' : 'faults'];
     case 'command':
       return [
-        ...when(/service (scale|update.*--replicas)/.test(move.command), 'scale'),
-        ...when(/(service|machine) create/.test(move.command), 'add'),
-        ...when(/docker(-machine| container)? (kill|stop|start|restart)/.test(move.command), 'faults'),
+        ...partsIf(/service (scale|update.*--replicas)/.test(move.command), 'scale'),
+        ...partsIf(/(service|machine) create/.test(move.command), 'add'),
+        ...partsIf(/docker(-machine| container)? (kill|stop|start|restart)/.test(move.command), 'faults'),
       ];
   }
 }
@@ -136,11 +136,11 @@ const isEvent = (check: Check, kinds: RegExp): boolean => 'happened' in check &&
 function checkLayers(check: Check): PagePart[] {
   return [
     'tasks',
-    ...when(
+    ...partsIf(
       hasAny(check, 'node', 'nodes', 'leader', 'managers', 'swarm', 'log', 'raft') || isEvent(check, /^(raft|node)/),
       'managers',
     ),
-    ...when(
+    ...partsIf(
       hasAny(
         check,
         'overlay',
@@ -156,17 +156,20 @@ function checkLayers(check: Check): PagePart[] {
       ),
       'network',
     ),
-    ...when(isEvent(check, /^(packet|net|dns|gossip)/), 'network'),
+    ...partsIf(isEvent(check, /^(packet|net|dns|gossip)/), 'network'),
   ];
 }
 
 function checkControls(check: Check): PagePart[] {
   return [
-    ...when(hasAny(check, 'power', 'leader') || ('node' in check && hasAny(check, 'state', 'reachability')), 'faults'),
-    ...when(isEvent(check, /^(container\.exited|machine|raft|input\.fault)/), 'faults'),
-    ...when('service' in check && hasAny(check, 'desired', 'running'), 'scale'),
-    ...when(hasAny(check, 'failedRequests', 'answerers'), 'clients', 'send'),
-    ...when(isEvent(check, /^(packet|dns)/), 'send'),
-    ...when('leader' in check || isEvent(check, /^raft/), 'kill-leader'),
+    ...partsIf(
+      hasAny(check, 'power', 'leader') || ('node' in check && hasAny(check, 'state', 'reachability')),
+      'faults',
+    ),
+    ...partsIf(isEvent(check, /^(container\.exited|machine|raft|input\.fault)/), 'faults'),
+    ...partsIf('service' in check && hasAny(check, 'desired', 'running'), 'scale'),
+    ...partsIf(hasAny(check, 'failedRequests', 'answerers'), 'clients', 'send'),
+    ...partsIf(isEvent(check, /^(packet|dns)/), 'send'),
+    ...partsIf('leader' in check || isEvent(check, /^raft/), 'kill-leader'),
   ];
 }

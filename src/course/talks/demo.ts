@@ -11,11 +11,12 @@ export function demoOf(lesson: Lesson): Scene {
 /** Splits a step into one per action, so that the class can read each output. A question keeps its whole step. */
 function splitByAction(step: Step): Step[] {
   if (step.blocks || step.predict || step.solution || step.run) return [step];
-  const acts = (text: readonly string[]): boolean => buttonsOf({ title: '', text }).some(({ kind }) => kind !== 'wait');
+  const hasAction = (text: readonly string[]): boolean =>
+    buttonsOf({ title: '', text }).some(({ kind }) => kind !== 'wait');
   const parts: string[][] = [[]];
   for (const paragraph of step.text) {
     const part = parts.at(-1)!;
-    if (acts([paragraph]) && acts(part)) {
+    if (hasAction([paragraph]) && hasAction(part)) {
       // The default wait would delay the next action.
       part.push('[wait 0]');
       parts.push([paragraph]);

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { Tokens } from 'marked';
 import * as v from 'valibot';
-import { formatNumber, MAX_LESSON, MAX_STEPS, name, text } from '../format/lesson-schema.ts';
+import { formatVersion, MAX_LESSON, MAX_STEPS, name, text } from '../format/lesson-schema.ts';
 import { BadLesson, LessonMistake } from '../format/markdown/mistake.ts';
 import { fenceName, type Located, lineCount, locateTokens } from '../format/markdown/read-blocks.ts';
 import { FRONT_MATTER, readMarkdownLesson } from '../format/markdown/read-markdown.ts';
@@ -26,7 +26,7 @@ const isLesson = (id: string): boolean =>
   outline.some(({ lessons }) => lessons.includes(id)) || MERGED_LESSONS.has(id) || incidentWithId(id) !== undefined;
 
 const frontMatterSchema = v.strictObject({
-  swarmscopeTalk: formatNumber(1, () => t`This talk was made with a different version of Swarmscope.`),
+  swarmscopeTalk: formatVersion(1, () => t`This talk was made with a different version of Swarmscope.`),
   title: name,
   about: v.optional(name, ''),
   address: v.optional(

@@ -3,7 +3,7 @@
  * every run is the same and can be rehearsed. The text of a step is its speaker note.
  */
 import { type Lesson, type Step, solutionOf } from '../format/lesson.ts';
-import { type Move, moveOf } from '../format/move.ts';
+import { type Move, parseMove } from '../format/move.ts';
 
 export interface Scene extends Lesson {
   /** Time also passes while a command runs, as it does in a lesson. */
@@ -32,7 +32,7 @@ const DEFAULT_WAIT: Move = { kind: 'wait', seconds: 30 };
 
 /** Returns what a step plays. Time passes only in a wait, so actions that do not end with one get the default. */
 export function sceneMoves(step: Step): Move[] {
-  const moves = [...(step.run ?? []).map(moveOf), ...solutionOf(step)];
+  const moves = [...(step.run ?? []).map(parseMove), ...solutionOf(step)];
   return moves.length === 0 || moves.at(-1)!.kind === 'wait' ? moves : [...moves, DEFAULT_WAIT];
 }
 

@@ -31,7 +31,7 @@ export type Stop = {
 );
 
 /** A position at which a talk waits for the next click. */
-export interface Position {
+export interface TalkPosition {
   stop: number;
   /** The step of a scene. Any other stop has only step 0. */
   step: number;
@@ -47,7 +47,7 @@ export function talkOfScene(scene: Scene): Talk {
 }
 
 /** Returns all positions in order. A talk waits before each question, and before the first action of a scene. */
-export function positionsOf({ stops }: Talk): Position[] {
+export function positionsOf({ stops }: Talk): TalkPosition[] {
   return stops.flatMap((one, stop) => {
     const waitsBefore =
       one.kind === 'scene'
@@ -62,13 +62,13 @@ export function positionsOf({ stops }: Talk): Position[] {
 }
 
 /** Returns the question that is open or answered at a position. */
-export function questionAt(talk: Talk, position: Position): Prediction | undefined {
+export function questionAt(talk: Talk, position: TalkPosition): Prediction | undefined {
   const one = talk.stops[position.stop]!;
   return one.kind === 'question' ? one.predict : sceneStepAt(talk, position)?.predict;
 }
 
 /** Returns undefined at a stop that is not a scene. */
-export function sceneStepAt({ stops }: Talk, { stop, step }: Position): Step | undefined {
+export function sceneStepAt({ stops }: Talk, { stop, step }: TalkPosition): Step | undefined {
   const one = stops[stop]!;
   return one.kind === 'scene' ? one.scene.steps[step] : undefined;
 }

@@ -31,16 +31,16 @@ export async function connect(
 }
 
 /** Throws `TrialError` if the daemon does not answer. */
-export async function askDaemon(
+export async function callDaemon(
   { runner: { driver } }: Sandbox,
   host: string,
   request: ApiRequest,
 ): Promise<ApiResponse> {
   const response = driver.client(host).request(request);
-  const silence = new TrialError(host ? t`The daemon on ${host} does not answer.` : t`No manager is running.`);
-  if (!(await driver.settle(response, driver.world.now + API_TIMEOUT))) throw silence;
+  const noAnswerError = new TrialError(host ? t`The daemon on ${host} does not answer.` : t`No manager is running.`);
+  if (!(await driver.settle(response, driver.world.now + API_TIMEOUT))) throw noAnswerError;
   return response.catch((error: unknown) => {
-    throw error instanceof ConnectionError ? silence : error;
+    throw error instanceof ConnectionError ? noAnswerError : error;
   });
 }
 

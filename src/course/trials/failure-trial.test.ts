@@ -3,7 +3,7 @@ import { Student } from '../../testing/classroom/student.ts';
 import { LessonPlayer } from '../../testing/fixtures/lesson-player.ts';
 import { courseLessons } from '../../testing/lessons/course-files.ts';
 import { readMarkdownLesson } from '../format/markdown/read-markdown.ts';
-import { moveOf } from '../format/move.ts';
+import { parseMove } from '../format/move.ts';
 import { challengeOf, gradedSteps } from '../grading/challenge.ts';
 import { runTrial } from './trials.ts';
 
@@ -19,7 +19,7 @@ test.each([
   [`${BUILD}; ${CREATE} own`, '`data`'],
 ])('%s does not survive', { timeout: 60_000 }, async (command, saw) => {
   const player = await LessonPlayer.begin(readMarkdownLesson(LESSON, 'trials'));
-  await player.play(moveOf(`node1: ${command}`));
+  await player.play(parseMove(`node1: ${command}`));
   await player.pass(20);
   const verdict = await runTrial({ failureTest: 'survives' }, player.sandbox);
   expect(verdict).toEqual({ holds: false, saw: expect.stringContaining(saw) });
@@ -33,7 +33,7 @@ test.each([1, 2, 3, 4, 5])(
     const challenge = challengeOf(lesson, gradedSteps(lesson)[0]);
     const wrong = challenge.step.wrong.find((moves) => moves.join().includes('|  data:'));
     const student = await new Student(challenge).begin(seed);
-    await (await student.play(wrong.map(moveOf))).wait(60);
+    await (await student.play(wrong.map(parseMove))).wait(60);
     const { link, seal } = await student.record();
     const { goals } = await student.replay({ link, seal });
     expect(goals[3]).toEqual({ isMet: false, saw: expect.stringContaining('without the data') });

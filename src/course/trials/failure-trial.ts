@@ -13,7 +13,7 @@ import { TrialFailure } from './calls.ts';
 import { readObject } from './inspect-trial.ts';
 
 /** The simulator's labels that the test takes on trust, with which a learner could declare a problem away. */
-const CLAIMS: readonly (keyof Behaviour)[] = ['accept', 'data', 'exclusive', 'cluster'];
+const TRUSTED_LABELS: readonly (keyof Behaviour)[] = ['accept', 'data', 'exclusive', 'cluster'];
 
 export async function tryFailures(
   { failureTest }: Extract<TrialCheck, { failureTest: string }>,
@@ -22,9 +22,9 @@ export async function tryFailures(
   const { world, platform } = sandbox;
   const criteria = GOAL_CRITERIA[failureTest];
   // Without a disk, no time is spent on trying remedies.
-  const order = { world, start: world.start, disk: undefined, platform, criteria };
-  const { report } = (await runFailureTest({ ...order, onProgress: () => {}, isCancelled: () => false }))!;
-  if (criteria.readsSettings) await refuseClaims(sandbox);
+  const testOptions = { world, start: world.start, disk: undefined, platform, criteria };
+  const { report } = (await runFailureTest({ ...testOptions, onProgress: () => {}, isCancelled: () => false }))!;
+  if (criteria.readsSettings) await rejectTrustedLabels(sandbox);
   if (report.passed) return { holds: true, saw: t`The failure test passes.` };
   if (failureTest === 'survives') return { holds: false, saw: `${report.headline} ${report.lead}` };
   const failed = report.experiments.filter(({ passed }) => !passed);
@@ -34,7 +34,7 @@ export async function tryFailures(
 }
 
 /** Throws `TrialFailure` if a service or one of its containers has one of the `TRUSTED_LABELS`. */
-async function refuseClaims(sandbox: Sandbox): Promise<void> {
+async function rejectTrustedLabels(sandbox: Sandbox): Promise<void> {
   const snapshot = sandbox.world.snapshot();
   for (const { service, live } of standingsOf(snapshot).values()) {
     const { id, name } = service;
@@ -45,7 +45,7 @@ async function refuseClaims(sandbox: Sandbox): Promise<void> {
       const { Config } = await readObject<ContainerInspect>(sandbox, machine, `/containers/${container.id}/json`);
       Object.assign(labels, Config.Labels);
     }
-    const setting = CLAIMS.find((one) => LABEL_PREFIX + one in labels);
+    const setting = TRUSTED_LABELS.find((one) => LABEL_PREFIX + one in labels);
     if (setting)
       throw new TrialFailure(t`${name} has the simulator's setting \`${setting}\`, which this goal does not allow.`);
   }

@@ -1,6 +1,6 @@
 /** Describes what an `inspect` check found, in the terms of Docker's documentation instead of API field names. */
 import { t } from '@lingui/core/macro';
-import { listOf } from '../../diagnosis/words/wording.ts';
+import { shortList } from '../../diagnosis/words/wording.ts';
 import { formatBinarySize } from '../../lib/memory-bytes.ts';
 import type { TrialCheck } from '../format/check.ts';
 
@@ -70,5 +70,5 @@ function valueText(field: string, values: readonly unknown[]): string {
   const texts = values.map((one) =>
     field.endsWith('Bytes') && typeof one === 'number' ? formatBinarySize(one) : textOf(one) || '""',
   );
-  return COMMAND.test(field) ? `“${texts.join(' ').replace(/^CMD(-SHELL)? /, '')}”` : listOf(texts);
+  return COMMAND.test(field) ? `“${texts.join(' ').replace(/^CMD(-SHELL)? /, '')}”` : shortList(texts);
 }

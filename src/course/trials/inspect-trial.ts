@@ -4,8 +4,8 @@ import { fieldsOf, text } from '../../protocol/untrusted.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { managerOf } from '../../stacks/failure-test/standing.ts';
-import { fits } from '../format/check.ts';
-import { askDaemon, TrialError } from './calls.ts';
+import { matchesCount } from '../format/check.ts';
+import { callDaemon, TrialError } from './calls.ts';
 import { type InspectCheck, inspectText, textOf } from './inspect-text.ts';
 
 export async function tryInspect(check: InspectCheck, sandbox: Sandbox): Promise<Verdict> {
@@ -18,7 +18,7 @@ export async function tryInspect(check: InspectCheck, sandbox: Sandbox): Promise
 export async function readObject<Body>(sandbox: Sandbox, host: string, address: string): Promise<Body> {
   const { pathname: path, searchParams } = new URL(address, 'http://daemon');
   const request = { method: 'GET', path, query: Object.fromEntries(searchParams) } as const;
-  const { status, body } = await askDaemon(sandbox, host, request);
+  const { status, body } = await callDaemon(sandbox, host, request);
   if (status >= 400) {
     const message = text(fieldsOf(body), 'message');
     throw new TrialError(t`Docker answers: ${message}`);
@@ -39,5 +39,5 @@ function valuesAt(value: unknown, path: string): unknown[] {
 function matches({ is, contains }: InspectCheck, value: unknown): boolean {
   if (contains !== undefined && !textOf(value).includes(contains)) return false;
   if (is === undefined) return !['', '{}', '0', 'false'].includes(textOf(value));
-  return typeof is === 'object' ? typeof value === 'number' && fits(is, value) : textOf(is) === textOf(value);
+  return typeof is === 'object' ? typeof value === 'number' && matchesCount(is, value) : textOf(is) === textOf(value);
 }

@@ -24,15 +24,15 @@ const RUSH_SECONDS = 16;
 const GRACE_SECONDS = 14;
 const LOSS_SECONDS = 12;
 /** Visitors come at random, so a few wait even if there is capacity to spare, and a service's share of them varies. */
-const SLOW_SHARE = 0.1;
-const LEAST_WORK = 0.85;
+const MAX_SLOW_SHARE = 0.1;
+const MIN_WORK_SHARE = 0.85;
 
 export async function tryLoad(check: LoadCheck, sandbox: Sandbox): Promise<Verdict> {
   const { serves: rate } = check;
   await settle(sandbox);
   requireAssumptions(check, sandbox.world.snapshot());
   sendVisitors(sandbox, rate);
-  const rush = await watch(sandbox, RUSH_SECONDS);
+  const rush = await sampleSnapshots(sandbox, RUSH_SECONDS);
   const problem = failuresIn(rush) ?? delaysIn(rush) ?? missingWork(check, rush);
   if (problem) return { holds: false, saw: t`Tried on a copy: a rush hour. ${problem}` };
   const workers = rush.at(-1)!.nodes.filter(({ role, state }) => role === check.losing && state === 'ready');
@@ -40,8 +40,8 @@ export async function tryLoad(check: LoadCheck, sandbox: Sandbox): Promise<Verdi
     const copy = copySandbox(sandbox);
     const result = copy.runner.driver.fault({ kind: 'power-off', machine });
     if (!result.ok) throw new TrialError(result.error.message);
-    await pass(copy, GRACE_SECONDS);
-    const loss = await watch(copy, LOSS_SECONDS);
+    await advanceSeconds(copy, GRACE_SECONDS);
+    const loss = await sampleSnapshots(copy, LOSS_SECONDS);
     const problem = failuresIn(loss.slice(-2)) ?? delaysIn(loss);
     if (problem) return { holds: false, saw: t`Tried on a copy: ${machine} fails in a rush hour. ${problem}` };
   }
@@ -53,7 +53,7 @@ function sendVisitors({ runner: { driver } }: Sandbox, perSecond: number): void 
   driver.touch();
 }
 
-async function pass({ world, runner, platform }: Sandbox, seconds: number): Promise<void> {
+async function advanceSeconds({ world, runner, platform }: Sandbox, seconds: number): Promise<void> {
   const yieldIfDue = createYield(platform);
   for (let left = seconds; left > 0; left--) {
     await runner.driver.advance(world.now + SECOND);
@@ -63,10 +63,10 @@ async function pass({ world, runner, platform }: Sandbox, seconds: number): Prom
 }
 
 /** Returns a snapshot of the beginning, and one for each period that a task's rates cover. */
-async function watch(sandbox: Sandbox, seconds: number): Promise<Snapshot[]> {
+async function sampleSnapshots(sandbox: Sandbox, seconds: number): Promise<Snapshot[]> {
   const snapshots = [sandbox.world.snapshot()];
   for (let passed = 0; passed < seconds; passed += RATE_SECONDS) {
-    await pass(sandbox, RATE_SECONDS);
+    await advanceSeconds(sandbox, RATE_SECONDS);
     snapshots.push(sandbox.world.snapshot());
   }
   return snapshots;
@@ -76,7 +76,7 @@ async function watch(sandbox: Sandbox, seconds: number): Promise<Snapshot[]> {
 async function settle(sandbox: Sandbox): Promise<void> {
   sendVisitors(sandbox, DEFAULT_CLIENT_RATE);
   for (let passed = 0; passed < SETTLING_SECONDS; passed += RATE_SECONDS) {
-    await pass(sandbox, RATE_SECONDS);
+    await advanceSeconds(sandbox, RATE_SECONDS);
     const snapshot = sandbox.world.snapshot();
     const hasConverged = [...standingsOf(snapshot).values()].every(
       ({ service, live, wanted }) => live.length === wanted && service.updateStatus?.state !== 'updating',
@@ -105,13 +105,13 @@ const clientsOf = ({ network }: Snapshot): LoadView => network!.loads.find(({ am
 const shortfallOf = ({ visitors }: Snapshot, kind: 'uncounted' | 'missing' | 'lost'): number =>
   sum(visitors?.applications.flatMap(({ tallies }) => tallies.map((tally) => tally[kind])) ?? []);
 
-const growthIn = (snapshots: readonly Snapshot[], figure: (snapshot: Snapshot) => number): number =>
-  figure(snapshots.at(-1)!) - figure(snapshots[0]!);
+const growthIn = (snapshots: readonly Snapshot[], metric: (snapshot: Snapshot) => number): number =>
+  metric(snapshots.at(-1)!) - metric(snapshots[0]!);
 
 function failuresIn(snapshots: readonly Snapshot[]): string | null {
   const count = growthIn(snapshots, (one) => clientsOf(one).failed);
   if (count === 0) return null;
-  return withQueue(
+  return withLongestQueue(
     plural(count, { one: '# request has failed.', other: '# requests have failed.' }),
     snapshots.at(-1)!,
   );
@@ -122,7 +122,8 @@ function delaysIn(snapshots: readonly Snapshot[]): string | null {
   const sent = growthIn(snapshots, (one) => clientsOf(one).sent);
   const slow = growthIn(snapshots, (one) => clientsOf(one).slow ?? 0);
   if (sent === 0) return t`The clients are not sending requests.`;
-  if (slow > SLOW_SHARE * sent) return withQueue(t`${slow} of ${sent} requests took half a second or more.`, last);
+  if (slow > MAX_SLOW_SHARE * sent)
+    return withLongestQueue(t`${slow} of ${sent} requests took half a second or more.`, last);
   const count = growthIn(
     snapshots,
     (one) => shortfallOf(one, 'uncounted') + shortfallOf(one, 'missing') + shortfallOf(one, 'lost'),
@@ -133,12 +134,12 @@ function delaysIn(snapshots: readonly Snapshot[]): string | null {
     : null;
 }
 
-function withQueue(complaint: string, { taskLoads = [], services }: Snapshot): string {
+function withLongestQueue(symptom: string, { taskLoads = [], services }: Snapshot): string {
   const [longest] = taskLoads.toSorted((a, b) => b.waiting - a.waiting);
   const name = services.find(({ id }) => id === longest?.service)?.name;
-  if (!longest?.waiting || !name) return complaint;
+  if (!longest?.waiting || !name) return symptom;
   const { machine } = longest;
-  return `${complaint} ${t`The longest queue is at ${name} on ${machine}.`}`;
+  return `${symptom} ${t`The longest queue is at ${name} on ${machine}.`}`;
 }
 
 /** Reports a service that handles too few requests, as when another port or a cheaper copy of it takes the load. */
@@ -147,7 +148,7 @@ function missingWork({ work = [] }: LoadCheck, [, ...periods]: readonly Snapshot
     const mean =
       sum(periods.flatMap((one) => taskLoadsOf(name, one).map(({ answering }) => answering))) / periods.length;
     const rate = Math.round(mean);
-    if (mean < LEAST_WORK * perSecond)
+    if (mean < MIN_WORK_SHARE * perSecond)
       return t`${name} must handle ${perSecond} requests a second, but handled only ${rate}.`;
   }
   return null;

@@ -9,7 +9,7 @@ import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { resolveFault } from '../format/fault-text.ts';
 import type { Step } from '../format/lesson.ts';
-import { joinTokens, type Move, withRoles } from '../format/move.ts';
+import { joinTokens, type Move, resolveHostPlaceholders } from '../format/move.ts';
 import { type StepState, StepWatch } from '../goals/step-watch.ts';
 
 /** A command gets Ctrl-C after this many virtual seconds. */
@@ -70,7 +70,7 @@ export class MovePlayer<Simulation extends World = World> {
 
   /** Fills in an action's roles and join tokens. */
   protected async resolve(written: Move): Promise<Move> {
-    const move = withRoles(written, this.#stepBegan ?? this.world.snapshot());
+    const move = resolveHostPlaceholders(written, this.#stepBegan ?? this.world.snapshot());
     if (move.kind !== 'command') return move;
     if (!this.sandbox.runner.host(move.host)) throw new ImpossibleMove(`no host named ${move.host}`);
     return { ...move, command: await this.#withTokens(move.command) };
@@ -125,13 +125,13 @@ export class MovePlayer<Simulation extends World = World> {
   /** Fills in the swarm's join tokens, which it gets from the leader. */
   async #withTokens(command: string): Promise<string> {
     let filled = command;
-    for (const [mark, role] of Object.entries(joinTokens)) {
-      if (!command.includes(mark)) continue;
+    for (const [placeholder, role] of Object.entries(joinTokens)) {
+      if (!command.includes(placeholder)) continue;
       const leader = this.world.snapshot().quorum?.leader;
       if (!leader) throw new ImpossibleMove('nobody leads: there is no token');
-      const ask = `docker swarm join-token -q ${role.toLowerCase()}`;
-      const { screen } = await this.sandbox.runner.run(leader, ask, COLUMNS, COMMAND_SECONDS);
-      filled = filled.replaceAll(mark, screen[0] ?? '');
+      const tokenCommand = `docker swarm join-token -q ${role.toLowerCase()}`;
+      const { screen } = await this.sandbox.runner.run(leader, tokenCommand, COLUMNS, COMMAND_SECONDS);
+      filled = filled.replaceAll(placeholder, screen[0] ?? '');
     }
     return filled;
   }

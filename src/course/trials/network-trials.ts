@@ -7,18 +7,18 @@ import type { Verdict } from '../../protocol/verdict.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { reachedBy } from '../../stacks/failure-test/routes.ts';
 import type { LiveTask } from '../../stacks/failure-test/standing.ts';
-import { fits, type TrialCheck } from '../format/check.ts';
+import { matchesCount, type TrialCheck } from '../format/check.ts';
 import { connect, requireTasks } from './calls.ts';
 
-type With<Field extends string> = Extract<TrialCheck, Record<Field, unknown>>;
+type CheckWith<Field extends string> = Extract<TrialCheck, Record<Field, unknown>>;
 
 /** The most tasks of a service that are tested. */
-const MOST_TASKS = 10;
+const MAX_TASKS = 10;
 
 /** A request without data, as `nc -z` sends it. */
-const NOTHING: CallRequest = textCall('');
+const EMPTY_REQUEST: CallRequest = textCall('');
 
-const inside = ({ machine, container }: LiveTask): CallOrigin => ({ machine, container: container.id });
+const originIn = ({ machine, container }: LiveTask): CallOrigin => ({ machine, container: container.id });
 
 function failureText(reason: CallFailure): string {
   switch (reason) {
@@ -37,18 +37,21 @@ function failureText(reason: CallFailure): string {
 }
 
 /** Connects from a task to a port. Returns the failure, or null if the connection was accepted. */
-async function knock(sandbox: Sandbox, task: LiveTask, host: string, port: number): Promise<CallFailure | null> {
-  const result = await connect(sandbox, inside(task), { target: { host, port, protocol: 'tcp' }, request: NOTHING });
+async function probePort(sandbox: Sandbox, task: LiveTask, host: string, port: number): Promise<CallFailure | null> {
+  const result = await connect(sandbox, originIn(task), {
+    target: { host, port, protocol: 'tcp' },
+    request: EMPTY_REQUEST,
+  });
   return result.ok || result.connected ? null : result.reason;
 }
 
 export async function tryConnection(
-  { connects: from, to, port }: With<'connects'>,
+  { connects: from, to, port }: CheckWith<'connects'>,
   sandbox: Sandbox,
 ): Promise<Verdict> {
   const target = `${to}:${port}`;
-  for (const task of requireTasks(from, sandbox.world.snapshot()).slice(0, MOST_TASKS)) {
-    const failure = await knock(sandbox, task, to, port);
+  for (const task of requireTasks(from, sandbox.world.snapshot()).slice(0, MAX_TASKS)) {
+    const failure = await probePort(sandbox, task, to, port);
     if (failure === null) continue;
     const reason = failureText(failure);
     return { holds: false, saw: t`${from} cannot connect to ${target}: ${reason}.` };
@@ -56,13 +59,13 @@ export async function tryConnection(
   return { holds: true, saw: t`${from} can connect to ${target}.` };
 }
 
-export async function tryIsolation(check: With<'isolated'>, sandbox: Sandbox): Promise<Verdict> {
+export async function tryIsolation(check: CheckWith<'isolated'>, sandbox: Sandbox): Promise<Verdict> {
   const { isolated: from, from: name } = check;
   const snapshot = sandbox.world.snapshot();
-  const sources = requireTasks(from, snapshot).slice(0, MOST_TASKS);
+  const sources = requireTasks(from, snapshot).slice(0, MAX_TASKS);
   for (const { host, port, isPublished } of addressesOf(name, check.port, snapshot))
     for (const task of sources) {
-      if ((await knock(sandbox, task, host, port)) !== null) continue;
+      if ((await probePort(sandbox, task, host, port)) !== null) continue;
       const target = `${host}:${port}`;
       const saw = isPublished
         ? t`${from} reaches ${name} through the published port ${port}.`
@@ -80,8 +83,8 @@ function addressesOf(
 ): { host: string; port: number; isPublished: boolean }[] {
   const { services, machines, network } = snapshot;
   const ingress = services.find((service) => service.name === name)?.ports ?? [];
-  const places = requireTasks(name, snapshot)
-    .slice(0, MOST_TASKS)
+  const taskAddresses = requireTasks(name, snapshot)
+    .slice(0, MAX_TASKS)
     .flatMap(({ machine, container }) => {
       const endpoint = network?.endpoints.find((one) => one.container === container.id);
       const host = machines.find((one) => one.name === machine)!.address;
@@ -97,16 +100,16 @@ function addressesOf(
         })),
       ];
     });
-  return [{ host: name, port, isPublished: false }, ...places];
+  return [{ host: name, port, isPublished: false }, ...taskAddresses];
 }
 
-export async function tryRequest(check: With<'request'>, sandbox: Sandbox): Promise<Verdict> {
+export async function tryRequest(check: CheckWith<'request'>, sandbox: Sandbox): Promise<Verdict> {
   const { hostname, host, port, pathname, search, protocol } = new URL(check.request);
   const isTls = protocol === 'https:';
   const call = {
     target: { host: hostname, port: Number(port) || (isTls ? 443 : 80), protocol: 'tcp' },
     request: {
-      ...NOTHING,
+      ...EMPTY_REQUEST,
       protocol: 'http',
       method: 'GET',
       path: pathname + search,
@@ -114,14 +117,14 @@ export async function tryRequest(check: With<'request'>, sandbox: Sandbox): Prom
       ...(isTls && { tls: { serverName: check.host ?? hostname, trusted: null, nowMs: 0 } }),
     },
   } as const;
-  const origin = check.from === undefined ? 'outside' : inside(requireTasks(check.from, sandbox.world.snapshot())[0]);
+  const origin = check.from === undefined ? 'outside' : originIn(requireTasks(check.from, sandbox.world.snapshot())[0]);
   let verdict: Verdict = { holds: true, saw: '' };
   for (let left = check.times ?? 1; left > 0 && verdict.holds; left--)
     verdict = responseVerdict(check, await connect(sandbox, origin, call), sandbox.world.snapshot());
   return verdict;
 }
 
-function responseVerdict(check: With<'request'>, result: CallResult, snapshot: Snapshot): Verdict {
+function responseVerdict(check: CheckWith<'request'>, result: CallResult, snapshot: Snapshot): Verdict {
   const { contains, by, from, host } = check;
   const address = host === undefined ? check.request : `${check.request} (Host: ${host})`;
   const request = from === undefined ? t`A request to ${address}` : t`A request from ${from} to ${address}`;
@@ -131,7 +134,7 @@ function responseVerdict(check: With<'request'>, result: CallResult, snapshot: S
   }
   const { status, body } = result.response;
   const statusText = t`${request} gets the status ${status}.`;
-  if (!fits(check.status ?? { max: 399 }, status)) return { holds: false, saw: statusText };
+  if (!matchesCount(check.status ?? { max: 399 }, status)) return { holds: false, saw: statusText };
   if (by !== undefined && !servicesReached(result, snapshot).includes(by))
     return { holds: false, saw: t`${request} is answered without reaching ${by}.` };
   if (contains === undefined) return { holds: true, saw: by === undefined ? statusText : t`${request} reaches ${by}.` };

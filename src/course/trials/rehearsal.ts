@@ -5,7 +5,7 @@ import { CallError } from '../../protocol/call-error.ts';
 import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
 import type { Check } from '../format/check.ts';
 import { checkSchema } from '../format/lesson-schema.ts';
-import { isMove, moveOf } from '../format/move.ts';
+import { isMove, parseMove } from '../format/move.ts';
 import { TrialPlayer } from './trials.ts';
 
 /** Virtual seconds that the goals may take after the last action. */
@@ -26,7 +26,7 @@ class Rehearsal extends TrialPlayer {
     this.#wasDone = this.watch({ title: '', text: [], goals, solution: actions }).done;
     for (const text of actions) {
       if (this.#wasDone) break;
-      await this.attempt(moveOf(text));
+      await this.playIfPossible(parseMove(text));
     }
     for (let left = TIMEOUT_SECONDS; left > 0 && !this.#wasDone; left--) await this.pass(1);
     return this.#wasDone;
@@ -38,7 +38,7 @@ class Rehearsal extends TrialPlayer {
   }
 
   protected override async betweenSlices(): Promise<void> {
-    const { done } = await this.finish();
+    const { done } = await this.evaluateGoals();
     this.#wasDone ||= done;
     await super.betweenSlices();
   }

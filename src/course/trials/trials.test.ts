@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { LessonPlayer } from '../../testing/fixtures/lesson-player.ts';
 import { courseLessons } from '../../testing/lessons/course-files.ts';
-import { leavesOf } from '../format/check.ts';
+import { leafChecksOf } from '../format/check.ts';
 import { readMarkdownLesson } from '../format/markdown/read-markdown.ts';
-import { moveOf } from '../format/move.ts';
+import { parseMove } from '../format/move.ts';
 import { inspectText } from './inspect-text.ts';
 import { readTrial, runTrial } from './trials.ts';
 
@@ -102,7 +102,7 @@ test.each([
 
 test('every field that a goal of the course inspects has words', () => {
   const checks = courseLessons().flatMap(({ steps }) =>
-    steps.flatMap(({ goals = [] }) => goals.flatMap(({ check }) => leavesOf(check))),
+    steps.flatMap(({ goals = [] }) => goals.flatMap(({ check }) => leafChecksOf(check))),
   );
   const texts = checks.flatMap((check) => ('inspect' in check ? [inspectText(check, [])] : []));
   expect(texts.length).toBeGreaterThan(20);
@@ -111,9 +111,9 @@ test('every field that a goal of the course inspects has words', () => {
 
 test('a trial ends although its task exits during the call', async () => {
   const copy = player.fork();
-  await copy.play(moveOf('node1: docker service create -d --name brief --network front alpine sleep 2'));
+  await copy.play(parseMove('node1: docker service create -d --name brief --network front alpine sleep 2'));
   while (!copy.world.snapshot().services.find(({ name }) => name === 'brief').running) await copy.pass(0.2);
-  await copy.play(moveOf('!cable-cut {{host:api}}'));
+  await copy.play(parseMove('!cable-cut {{host:api}}'));
   const verdict = await runTrial({ connects: 'brief', to: 'api', port: 80 }, copy.sandbox);
   expect(verdict).toEqual({ holds: false, saw: 'brief cannot connect to api:80: there is no answer.' });
 });
@@ -144,7 +144,7 @@ describe('a goal with a trial', () => {
       }),
     );
     await copy.pass(1);
-    await copy.play(moveOf('node1: docker service update --publish-add 7000:6379 cache'));
+    await copy.play(parseMove('node1: docker service update --publish-add 7000:6379 cache'));
     await copy.pass(20);
     expect([copy.wasDone, ...copy.state.seen]).toEqual([false, 'web reaches cache through the published port 7000.']);
   });
@@ -157,5 +157,5 @@ test.each([
   ['acme/shop', 1],
   ['student/blog-app:v1', 1],
 ])('in a lesson with a list of images, pulling %s exits with %i', async (image, exit) => {
-  expect((await player.fork().play(moveOf(`node1: docker pull ${image}`))).exit).toBe(exit);
+  expect((await player.fork().play(parseMove(`node1: docker pull ${image}`))).exit).toBe(exit);
 });

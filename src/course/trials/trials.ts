@@ -11,9 +11,9 @@ import { createYield } from '../../sandbox/copy/trial.ts';
 import { isTrial, type TrialCheck } from '../format/check.ts';
 import { faultLabel } from '../format/fault-text.ts';
 import { checkSchema } from '../format/lesson-schema.ts';
-import { type Move, moveOf, withRoles } from '../format/move.ts';
+import { type Move, parseMove, resolveHostPlaceholders } from '../format/move.ts';
 import type { StepState } from '../goals/step-watch.ts';
-import { askDaemon, liveTasks, requireTasks, TrialError, TrialFailure } from './calls.ts';
+import { callDaemon, liveTasks, requireTasks, TrialError, TrialFailure } from './calls.ts';
 import { tryFailures } from './failure-trial.ts';
 import { tryInspect } from './inspect-trial.ts';
 import { tryLoad } from './load-trial.ts';
@@ -23,8 +23,8 @@ import { tryConnection, tryIsolation, tryRequest } from './network-trials.ts';
 /** A task that has been ended gets this long to be replaced. */
 const REPLACEMENT_SECONDS = 90;
 /** The feedback names at most this many actions. More are a script, which means nothing to the learner. */
-const MOST_ACTIONS = 2;
-const MARKER = '.swarmscope-marker';
+const MAX_NAMED_ACTIONS = 2;
+const MARKER_FILE = '.swarmscope-marker';
 
 /** Validates a check that was sent to the worker. Throws `CallError`. */
 export function readTrial(check: unknown): TrialCheck {
@@ -41,7 +41,7 @@ export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Ve
     if ('request' in check) return await tryRequest(check, sandbox);
     if ('inspect' in check) return await tryInspect(check, sandbox);
     if ('serves' in check) return await tryLoad(check, sandbox);
-    if ('keepsData' in check) return await tryData(check, sandbox);
+    if ('keepsData' in check) return await tryDataSurvival(check, sandbox);
     return await ('after' in check ? tryActions(check, sandbox) : tryFailures(check, sandbox));
   } catch (error) {
     if (error instanceof TrialFailure) return { holds: false, saw: error.message };
@@ -55,7 +55,7 @@ export class TrialPlayer extends MovePlayer {
   readonly #yieldIfDue = createYield(this.sandbox.platform);
 
   /** Plays a move. Like the page, it ignores one that is not possible. */
-  async attempt(move: Move): Promise<void> {
+  async playIfPossible(move: Move): Promise<void> {
     await this.play(move).catch((error: unknown) => {
       if (!(error instanceof ImpossibleMove)) throw error;
     });
@@ -65,7 +65,7 @@ export class TrialPlayer extends MovePlayer {
   async playAll(actions: readonly string[]): Promise<string> {
     const start = this.world.snapshot();
     for (const [, service] of actions.join().matchAll(/\{\{host:([\w.-]+)\}\}/g)) requireTasks(service!, start);
-    const moves = actions.map((text) => withRoles(moveOf(text), start));
+    const moves = actions.map((text) => resolveHostPlaceholders(parseMove(text), start));
     for (const move of moves) {
       const result = await this.play(move);
       if (!result || result.exit === 0) continue;
@@ -73,10 +73,10 @@ export class TrialPlayer extends MovePlayer {
       throw new TrialFailure(t`Tried on a copy: ${command} fails. ${message}`);
     }
     const texts = moves.flatMap((move) => actionText(move) || []);
-    return [...new Set(texts.length > MOST_ACTIONS ? [texts[0], t`and further steps`] : texts)].join(', ');
+    return [...new Set(texts.length > MAX_NAMED_ACTIONS ? [texts[0], t`and further steps`] : texts)].join(', ');
   }
 
-  async finish(): Promise<StepState> {
+  async evaluateGoals(): Promise<StepState> {
     this.observe();
     return this.stepWatch!.runTrials((check) => runTrial(check, this.sandbox));
   }
@@ -90,29 +90,29 @@ export class TrialPlayer extends MovePlayer {
 export const isMessage = (line: string): boolean => line.trim() !== '' && !/^(Run|See) '.* --help'/.test(line);
 
 /** A longer command line is not quoted, because neither all of it nor a part would help the learner. */
-const LONGEST_COMMAND = 100;
+const MAX_QUOTED_LENGTH = 100;
 
 function actionText(move: Move): string {
   if (move.kind === 'fault') return faultLabel(move.fault);
   if (move.kind !== 'command') return '';
   const { host, command } = move;
-  return command.length > LONGEST_COMMAND ? t`a script on ${host}` : `“${command}”`;
+  return command.length > MAX_QUOTED_LENGTH ? t`a script on ${host}` : `“${command}”`;
 }
 
-const onCopy = (actions: string, saw: string): string =>
+const triedOnCopyText = (actions: string, saw: string): string =>
   actions ? t`Tried on a copy: ${actions}. ${saw}` : t`Tried on a copy, a little later: ${saw}`;
 
 async function tryActions({ after, then }: Extract<TrialCheck, { then: unknown }>, sandbox: Sandbox): Promise<Verdict> {
   const player = new TrialPlayer(sandbox);
   player.watch({ title: '', text: [], goals: [{ say: '', check: then }], solution: after });
   const actions = await player.playAll(after);
-  const { done, seen } = await player.finish();
-  const wanted = 'printed' in then && after.length <= MOST_ACTIONS ? then.printed : null;
+  const { done, seen } = await player.evaluateGoals();
+  const wanted = 'printed' in then && after.length <= MAX_NAMED_ACTIONS ? then.printed : null;
   const otherwise = wanted === null ? t`The goal is not met there.` : t`The output does not contain “${wanted}”.`;
-  return { holds: done, saw: done ? '' : onCopy(actions, seen?.[0] || otherwise) };
+  return { holds: done, saw: done ? '' : triedOnCopyText(actions, seen?.[0] || otherwise) };
 }
 
-async function tryData(check: Extract<TrialCheck, { keepsData: string }>, sandbox: Sandbox): Promise<Verdict> {
+async function tryDataSurvival(check: Extract<TrialCheck, { keepsData: string }>, sandbox: Sandbox): Promise<Verdict> {
   const { keepsData: name, path } = check;
   const [first] = requireTasks(name, sandbox.world.snapshot());
   const archiveOf = ({ container }: typeof first): string => `/containers/${container.id}/archive`;
@@ -120,9 +120,9 @@ async function tryData(check: Extract<TrialCheck, { keepsData: string }>, sandbo
   const folder = path.slice(1);
   const entries = [
     { path: folder, text: null, mode: 0o755 },
-    { path: `${folder}/${MARKER}`, text: '', mode: 0o644 },
+    { path: `${folder}/${MARKER_FILE}`, text: '', mode: 0o644 },
   ];
-  const written = await askDaemon(sandbox, first.machine, {
+  const written = await callDaemon(sandbox, first.machine, {
     method: 'PUT',
     path: archiveOf(first),
     query: { path: '/' },
@@ -136,13 +136,17 @@ async function tryData(check: Extract<TrialCheck, { keepsData: string }>, sandbo
     liveTasks(name, sandbox.world.snapshot()).find(({ task }) => task.slot === first.task.slot);
   for (let left = REPLACEMENT_SECONDS; left > 0 && !successor(); left--) await player.pass(1);
   const next = successor();
-  if (!next) return { holds: false, saw: onCopy(actions, t`${name} does not come back.`) };
+  if (!next) return { holds: false, saw: triedOnCopyText(actions, t`${name} does not come back.`) };
   const { machine } = next;
-  const read = await askDaemon(sandbox, machine, {
+  const read = await callDaemon(sandbox, machine, {
     method: 'HEAD',
     path: archiveOf(next),
-    query: { path: `${path}/${MARKER}` },
+    query: { path: `${path}/${MARKER_FILE}` },
   });
-  if (read.status === 200) return { holds: true, saw: onCopy(actions, t`${name} keeps its files in ${path}.`) };
-  return { holds: false, saw: onCopy(actions, t`${name} comes back on ${machine} without its files in ${path}.`) };
+  if (read.status === 200)
+    return { holds: true, saw: triedOnCopyText(actions, t`${name} keeps its files in ${path}.`) };
+  return {
+    holds: false,
+    saw: triedOnCopyText(actions, t`${name} comes back on ${machine} without its files in ${path}.`),
+  };
 }

@@ -6,24 +6,29 @@ import type { Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import { LOOP_GAP } from '../../protocol/request-story.ts';
 import { beginningOf, type StoryView } from '../../protocol/story.ts';
-import { TRAITS, toldAs } from '../findings/finding-traits.ts';
-import type { Told } from '../findings/traits.ts';
-import type { Moment, Topic } from './moment.ts';
+import { captionRoleOf, TRAITS } from '../findings/finding-traits.ts';
+import type { CaptionRole } from '../findings/traits.ts';
+import type { CaptionInput, CaptionTopic } from './caption-input.ts';
 import type { Tier } from './tiers.ts';
 
 export interface Candidate {
   tier: Tier;
   since: Micros;
-  topic: Topic;
+  topic: CaptionTopic;
 }
 
 /** A successful request counts as an answer for this long. Then a problem that it did not meet returns. */
 const ANSWER_FOR: Micros = 12_000_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
-export const SOURCES: readonly ((moment: Moment) => Candidate[])[] = [ofPage, ofRequest, ofFindings, ofStory];
+export const SOURCES: readonly ((input: CaptionInput) => Candidate[])[] = [
+  pageCandidates,
+  requestCandidates,
+  findingCandidates,
+  storyCandidates,
+];
 
-function ofPage({ now, raftHold, isFollowing, reportAt = NEVER }: Moment): Candidate[] {
+function pageCandidates({ now, raftHold, isFollowing, reportAt = NEVER }: CaptionInput): Candidate[] {
   const offers: [unknown, Candidate][] = [
     [raftHold, { tier: 'exploring', since: NEVER, topic: { is: 'held-messages' } }],
     [isFollowing, { tier: 'exploring', since: NEVER, topic: { is: 'followed-request' } }],
@@ -37,7 +42,7 @@ function ofPage({ now, raftHold, isFollowing, reportAt = NEVER }: Moment): Candi
  * Offers the request that the user typed. A running loop of requests is dated by its first one, so anything newer wins.
  * So is a request without an answer, so that the finding about its failure wins.
  */
-function ofRequest({ now, typedRequest: request, story }: Moment): Candidate[] {
+function requestCandidates({ now, typedRequest: request, story }: CaptionInput): Candidate[] {
   if (!request) return [];
   const since =
     now - request.endedAt > LOOP_GAP && request.run.answers.length > 0 ? request.endedAt : request.run.since;
@@ -47,14 +52,14 @@ function ofRequest({ now, typedRequest: request, story }: Moment): Candidate[] {
   return isOvertaken ? [] : [candidate];
 }
 
-function ofStory({ story, now }: Moment): Candidate[] {
+function storyCandidates({ story, now }: CaptionInput): Candidate[] {
   if (!story) return [];
   return [
-    { tier: isMoving(story) ? 'step' : 'news', since: Math.min(now, endOf(story)), topic: { is: 'story', story } },
+    { tier: isInProgress(story) ? 'step' : 'news', since: Math.min(now, endOf(story)), topic: { is: 'story', story } },
   ];
 }
 
-export const isMoving = (story: StoryView | null | undefined): boolean => endOf(story) === NEVER;
+export const isInProgress = (story: StoryView | null | undefined): boolean => endOf(story) === NEVER;
 
 /** Returns when the story ended: `NEVER` while it is in progress, and -1 if there is none. */
 function endOf(story: StoryView | null | undefined): Micros {
@@ -62,31 +67,31 @@ function endOf(story: StoryView | null | undefined): Micros {
   return story.phase.is === 'recap' ? story.phase.endedAt : NEVER;
 }
 
-function ofFindings(moment: Moment): Candidate[] {
-  const { findings = [], story } = moment;
+function findingCandidates(input: CaptionInput): Candidate[] {
+  const { findings = [], story } = input;
   return findings.flatMap((finding) => {
-    const { yields, outranksStory } = TRAITS[finding.code];
-    if (yields(finding, findings)) return [];
-    const offer = finding.severity === 'note' ? NOTES[toldAs(finding, findings)] : ofProblem;
-    const place = story && outranksStory(finding, story) ? { tier: 'hold-up' as const } : offer(finding, moment);
-    return place ? { since: finding.since, topic: { is: 'finding', finding }, ...place } : [];
+    const { defersToOther, outranksStory } = TRAITS[finding.code];
+    if (defersToOther(finding, findings)) return [];
+    const placer = finding.severity === 'note' ? PLACE_BY_ROLE[captionRoleOf(finding, findings)] : placeProblem;
+    const placement = story && outranksStory(finding, story) ? { tier: 'hold-up' as const } : placer(finding, input);
+    return placement ? { since: finding.since, topic: { is: 'finding', finding }, ...placement } : [];
   });
 }
 
-type Offer = (finding: Finding, moment: Moment) => { tier: Tier; since?: Micros } | false;
+type Placer = (finding: Finding, input: CaptionInput) => { tier: Tier; since?: Micros } | false;
 
 /** Places a problem. A story's recap exists only while it outranks other problems, so only its own displace it. */
-const ofProblem: Offer = (finding, moment) => {
-  const { story } = moment;
+const placeProblem: Placer = (finding, input) => {
+  const { story } = input;
   if (TRAITS[finding.code].harm === 'worked-around') return { tier: 'worked-around' };
-  return (!story || holdsUp(finding, story, moment)) && { tier: 'problem' };
+  return (!story || blocksStory(finding, story, input)) && { tier: 'problem' };
 };
 
 /** Returns true if the finding blocks the story, or makes requests fail for a reason that no surprise gives. */
-function holdsUp(
+function blocksStory(
   { id, code, severity, subject }: Finding,
   story: StoryView,
-  { findings = [], surprises = [] }: Moment,
+  { findings = [], surprises = [] }: CaptionInput,
 ): boolean {
   const blocker = findings.find((one) => story.phase.is === 'recap' && one.id === story.phase.blockedBy);
   const failsRequests =
@@ -100,29 +105,29 @@ function holdsUp(
 export const isWithoutQuorum = ({ steps }: StoryView): boolean => steps.includes('quorum-lost');
 
 /** Returns true if the finding arose during the story, and no command or fault has followed it. */
-export const isOfStory = ({ isNew, since }: Finding, story: StoryView | null | undefined): boolean =>
+export const aroseDuringStory = ({ isNew, since }: Finding, story: StoryView | null | undefined): boolean =>
   isNew && since >= (story ? beginningOf(story) : NEVER);
 
 /** A note that is older than the story waits until that is over. */
-const ofNote: Offer = ({ isNew }, { story }) => isNew && !story && { tier: 'news' };
-const inPlaceOfRecap: Offer = (note, moment) =>
-  isOfStory(note, moment.story)
-    ? { tier: 'news', since: Math.max(note.since, endOf(moment.story)) }
-    : ofNote(note, moment);
+const placeNote: Placer = ({ isNew }, { story }) => isNew && !story && { tier: 'news' };
+const inPlaceOfRecap: Placer = (note, input) =>
+  aroseDuringStory(note, input.story)
+    ? { tier: 'news', since: Math.max(note.since, endOf(input.story)) }
+    : placeNote(note, input);
 
 /** Returns true if a later request of the user, or a loop that also had answers, supersedes this failure. */
-const isSuperseded = ({ since }: Finding, { typedRequest: request }: Moment): boolean =>
+const isSuperseded = ({ since }: Finding, { typedRequest: request }: CaptionInput): boolean =>
   Boolean(request && request.run.answers.length > 0 && since <= request.endedAt);
 
-const NOTES: Record<Told, Offer> = {
-  'as-answer': (note, moment) => !isSuperseded(note, moment) && { tier: 'answer' },
-  'as-symptom': (note, moment) => !isSuperseded(note, moment) && { tier: 'news' },
-  'at-once': (note, moment) => (isOfStory(note, moment.story) ? { tier: 'hold-up' } : ofNote(note, moment)),
-  'beside-story': ({ isNew }, { story }) => isNew && !isMoving(story) && { tier: 'answer' },
+const PLACE_BY_ROLE: Record<CaptionRole, Placer> = {
+  'as-answer': (note, input) => !isSuperseded(note, input) && { tier: 'answer' },
+  'as-symptom': (note, input) => !isSuperseded(note, input) && { tier: 'news' },
+  'at-once': (note, input) => (aroseDuringStory(note, input.story) ? { tier: 'hold-up' } : placeNote(note, input)),
+  'beside-story': ({ isNew }, { story }) => isNew && !isInProgress(story) && { tier: 'answer' },
   'as-cause': inPlaceOfRecap,
   'for-recap': inPlaceOfRecap,
-  'beside-recap': ofNote,
+  'beside-recap': placeNote,
   'by-recap': ({ isNew }) => isNew && { tier: 'note' },
-  'by-cause': ofNote,
-  'for-cause': ofNote,
+  'by-cause': placeNote,
+  'for-cause': placeNote,
 };

@@ -7,15 +7,15 @@ import type { Finding } from '../../protocol/finding.ts';
 import { LOOP_FROM } from '../../protocol/request-story.ts';
 import { beginningOf, type StoryView } from '../../protocol/story.ts';
 import type { Surprise } from '../../protocol/surprise.ts';
-import { TRAITS, toldAs } from '../findings/finding-traits.ts';
+import { captionRoleOf, TRAITS } from '../findings/finding-traits.ts';
 import { causeOf, effectsOf } from '../findings/relations.ts';
-import { kindOf } from '../surprises/kinds.ts';
-import { type Candidate, isMoving, isOfStory, isWithoutQuorum, SOURCES } from './candidates.ts';
-import type { Moment, Topic } from './moment.ts';
+import { surpriseKindOf } from '../surprises/kinds.ts';
+import { aroseDuringStory, type Candidate, isInProgress, isWithoutQuorum, SOURCES } from './candidates.ts';
+import type { CaptionInput, CaptionTopic } from './caption-input.ts';
 import { TIERS } from './tiers.ts';
 
 export interface CaptionChoice {
-  topic: Topic;
+  topic: CaptionTopic;
   /** The story whose controls the caption offers. A finding may stand in front of it. */
   story: StoryView | null;
   surprise: Surprise | undefined;
@@ -29,48 +29,51 @@ export interface CaptionChoice {
 
 const NOTHING: Candidate = { tier: 'summary', since: 0, topic: { is: 'nothing' } };
 
-export function chooseCaption(moment: Moment): CaptionChoice {
-  const { topic, takesSurprise } = bestOf(candidatesOf(moment));
-  const { story = null, surprises = [] } = moment;
+export function chooseCaption(input: CaptionInput): CaptionChoice {
+  const { topic, takesSurprise } = bestOf(candidatesOf(input));
+  const { story = null, surprises = [] } = input;
   return {
     topic,
     story: ['story', 'finding'].includes(topic.is) ? story : null,
-    told: toldBy(topic),
-    surprise: surprises.find((one) => takesSurprise && follows(one, topic, moment)),
-    note: topic.is === 'story' ? noteBeside(topic.story, moment) : undefined,
-    offer: offerOf(topic, moment),
+    told: coveredFindingIds(topic),
+    surprise: surprises.find((one) => takesSurprise && mayFollow(one, topic, input)),
+    note: topic.is === 'story' ? noteForStory(topic.story, input) : undefined,
+    offer: requestToOffer(topic, input),
   };
 }
 
 /** Collects the candidates, without those from before the lesson's step. With a story, all count as new. */
-function candidatesOf(moment: Moment): Candidate[] {
-  const { story, stepBeganAt = -1 } = moment;
+function candidatesOf(input: CaptionInput): Candidate[] {
+  const { story, stepBeganAt = -1 } = input;
   const begin = story ? -1 : stepBeganAt;
-  return [...SOURCES.flatMap((source) => source(moment)).filter(({ since }) => since >= begin), NOTHING];
+  return [...SOURCES.flatMap((source) => source(input)).filter(({ since }) => since >= begin), NOTHING];
 }
 
 function bestOf(candidates: readonly Candidate[]): Candidate & { takesSurprise: boolean } {
   const { name, order, takesSurprise } = TIERS.find(({ name }) => candidates.some(({ tier }) => tier === name))!;
-  const own = candidates.filter(({ tier }) => tier === name);
-  if (order === 'newest') own.sort((a, b) => b.since - a.since);
-  return { ...own[0]!, takesSurprise };
+  const inTier = candidates.filter(({ tier }) => tier === name);
+  if (order === 'newest') inTier.sort((a, b) => b.since - a.since);
+  return { ...inTier[0]!, takesSurprise };
 }
 
 /** Returns the ids of the findings that a topic covers. A finding that blocks a story covers only itself. */
-function toldBy(topic: Topic): string[] {
+function coveredFindingIds(topic: CaptionTopic): string[] {
   if (topic.is === 'story') return topic.story.findings;
   return topic.is === 'finding' ? [topic.finding.id] : [];
 }
 
 /** Returns true if the surprise may be the second line of this topic. A note keeps its own second line. */
-function follows(surprise: Surprise, topic: Topic, { now, story, lastAction }: Moment): boolean {
-  const kind = kindOf(surprise);
+function mayFollow(surprise: Surprise, topic: CaptionTopic, { now, story, lastAction }: CaptionInput): boolean {
+  const kind = surpriseKindOf(surprise);
   const actedAt = lastAction?.at ?? 0;
   if (topic.is === 'story') {
     // A story that began by itself is an after-effect of the latest action.
-    const isOwn = surprise.since >= Math.min(beginningOf(topic.story), topic.story.beganByItself ? actedAt : now);
-    const isRecap = !isMoving(story);
-    return { 'any-story': true, 'own-story': isOwn, 'any-recap': isRecap, 'own-recap': isOwn && isRecap }[kind.follows];
+    const aroseInStory =
+      surprise.since >= Math.min(beginningOf(topic.story), topic.story.beganByItself ? actedAt : now);
+    const isRecap = !isInProgress(story);
+    return { 'any-story': true, 'own-story': aroseInStory, 'any-recap': isRecap, 'own-recap': aroseInStory && isRecap }[
+      kind.follows
+    ];
   }
   const isAboutCluster = topic.is === 'finding' ? topic.finding.severity !== 'note' : topic.is === 'healthy';
   return isAboutCluster && (kind.isPresent || surprise.since >= actedAt);
@@ -83,14 +86,16 @@ const OVERLAP: Micros = 15_000_000;
  * Returns the finding to mention below a story. While the story is in progress, that can only be the user's latest
  * fault or a note. The recap of a lost quorum lasts, so it must not hide an older outage.
  */
-function noteBeside(story: StoryView, { findings = [] }: Moment): Finding | undefined {
+function noteForStory(story: StoryView, { findings = [] }: CaptionInput): Finding | undefined {
   const others = findings.filter(({ subject }) => !story.nodes.includes(subject.name));
   const faults = others.filter((one) => isFault(one, findings) && !story.findings.includes(one.id));
-  const told = isMoving(story) ? 'beside-story' : 'beside-recap';
-  const note = others.find((one) => one.severity === 'note' && toldAs(one) === told && isOfStory(one, story));
+  const role = isInProgress(story) ? 'beside-story' : 'beside-recap';
+  const note = others.find(
+    (one) => one.severity === 'note' && captionRoleOf(one) === role && aroseDuringStory(one, story),
+  );
   const overlaps = (one: Finding): boolean =>
-    isMoving(story)
-      ? isOfStory(one, story) && TRAITS[one.code].failure === null
+    isInProgress(story)
+      ? aroseDuringStory(one, story) && TRAITS[one.code].failure === null
       : one.since > beginningOf(story) - OVERLAP || (isWithoutQuorum(story) && failsRequests(one, findings));
   return faults.find(overlaps) ?? note;
 }
@@ -99,9 +104,9 @@ const isFault = (finding: Finding, findings: readonly Finding[]): boolean =>
   finding.severity === 'problem' && TRAITS[finding.code].harm !== 'worked-around' && !causeOf(finding, findings);
 
 /** Returns which request to offer for following. A loop during a story is left out, so the story keeps its button. */
-function offerOf(
-  topic: Topic,
-  { typedRequest: request, story, findings = [], stepBeganAt = -1 }: Moment,
+function requestToOffer(
+  topic: CaptionTopic,
+  { typedRequest: request, story, findings = [], stepBeganAt = -1 }: CaptionInput,
 ): CaptionChoice['offer'] {
   const begin = Math.max(stepBeganAt, story?.startedAt ?? 0);
   const isRecent = request && request.run.since >= begin && !(story && request.run.count >= LOOP_FROM);

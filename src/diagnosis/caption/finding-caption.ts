@@ -1,26 +1,26 @@
 /** Builds the caption for a finding: its symptom, and the most helpful sentence. The problem list has the rest. */
 import type { Finding } from '../../protocol/finding.ts';
-import { TRAITS, toldAs } from '../findings/finding-traits.ts';
-import { hintFor, subjectOf, wordsOf } from '../findings/finding-words.ts';
+import { captionRoleOf, TRAITS } from '../findings/finding-traits.ts';
+import { findingTextOf, hintFor, subjectOf } from '../findings/finding-words.ts';
 import { causeOf, effectsOf } from '../findings/relations.ts';
 import type { CaptionText } from '../words/wording.ts';
 
 /** Returns the finding whose text is shown for this one: its cause or itself. */
-export const speakerOf = (finding: Finding, findings: readonly Finding[]): Finding =>
-  (toldAs(finding) === 'by-cause' && causeOf(finding, findings)) || finding;
+export const shownFindingOf = (finding: Finding, findings: readonly Finding[]): Finding =>
+  (captionRoleOf(finding) === 'by-cause' && causeOf(finding, findings)) || finding;
 
 export function describeFinding(chosen: Finding, findings: readonly Finding[]): CaptionText {
-  const finding = speakerOf(chosen, findings);
-  const effect = effectsOf(finding, findings).find((one) => toldAs(one) === 'for-cause');
-  const { symptom, cause, misfit, caption } = wordsOf(effect ?? finding, findings);
+  const finding = shownFindingOf(chosen, findings);
+  const effect = effectsOf(finding, findings).find((one) => captionRoleOf(one) === 'for-cause');
+  const { symptom, cause, misfit, caption } = findingTextOf(effect ?? finding, findings);
   const hint = hintFor(finding, findings);
   const { failure, harm } = TRAITS[finding.code];
   const fixes = findings
     .filter(({ subject }) => subject.id === finding.subject.id)
-    .map((one) => wordsOf(one, findings).fix);
+    .map((one) => findingTextOf(one, findings).fix);
   return {
     lead: symptom,
-    rest: hint ? wordsOf(hint, findings).symptom : cause,
+    rest: hint ? findingTextOf(hint, findings).symptom : cause,
     ...caption,
     misfit,
     fix: fixes.find(Boolean),

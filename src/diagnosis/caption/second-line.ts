@@ -1,16 +1,16 @@
 /** Fills the caption's second line with the chosen surprise or note, or else with what the visitors noticed. */
 import type { Finding } from '../../protocol/finding.ts';
 import type { Surprise } from '../../protocol/surprise.ts';
-import { subjectOf, wordsOf } from '../findings/finding-words.ts';
-import { verdictText } from '../stories/noticed-words.ts';
-import { kindOf } from '../surprises/kinds.ts';
-import { resultText, surpriseText } from '../surprises/surprise-words.ts';
+import { findingTextOf, subjectOf } from '../findings/finding-words.ts';
+import { visitorImpactText } from '../stories/noticed-words.ts';
+import { surpriseKindOf } from '../surprises/kinds.ts';
+import { surpriseResultText, surpriseText } from '../surprises/surprise-words.ts';
 import type { CaptionText } from '../words/wording.ts';
 import type { CaptionChoice } from './caption-choice.ts';
-import { speakerOf } from './finding-caption.ts';
+import { shownFindingOf } from './finding-caption.ts';
 
 /** The second line has room for two sentences of this many words in all. */
-const MOST_WORDS = 28;
+const MAX_WORDS = 28;
 
 export function withSecondLine(
   text: CaptionText,
@@ -18,24 +18,24 @@ export function withSecondLine(
   findings: readonly Finding[],
 ): CaptionText {
   if (surprise)
-    return withSurprise(text, surprise, topic.is === 'finding' ? speakerOf(topic.finding, findings) : undefined);
-  if (note) return { ...text, rest: wordsOf(note, findings).symptom, why: subjectOf(note) };
-  return story?.phase.is === 'recap' ? withRemark(text, verdictText(story.phase.noticed)) : text;
+    return withSurprise(text, surprise, topic.is === 'finding' ? shownFindingOf(topic.finding, findings) : undefined);
+  if (note) return { ...text, rest: findingTextOf(note, findings).symptom, why: subjectOf(note) };
+  return story?.phase.is === 'recap' ? withRemark(text, visitorImpactText(story.phase.noticed)) : text;
 }
 
 function withSurprise(text: CaptionText, surprise: Surprise, finding: Finding | undefined): CaptionText {
   const isResult = finding && (surprise.finding === finding.id || surprise.services.includes(finding.subject.name));
-  const sentence = isResult ? resultText(surprise) : surpriseText(surprise);
+  const sentence = isResult ? surpriseResultText(surprise) : surpriseText(surprise);
   const alone = { ...text, rest: sentence };
   if (!text.keepsReason) return alone;
   if (isResult) return withRemark(text, sentence);
   // Of the surprises about other services, only an outage is added to a finding's reason.
-  return finding && kindOf(surprise).follows !== 'any-story' ? text : withRemark(text, sentence, alone);
+  return finding && surpriseKindOf(surprise).follows !== 'any-story' ? text : withRemark(text, sentence, alone);
 }
 
 /** Appends a sentence to the second line. Returns `fallback` if it does not fit. */
 function withRemark(text: CaptionText, remark: string, fallback = text): CaptionText {
   // A quoted error and the engineer's raw event each count as one word.
   const words = `${text.rest} ${remark}`.replace(/“[^”]*”|\[.*\]/g, 'X').split(' ').length;
-  return words <= MOST_WORDS ? { ...text, remark } : fallback;
+  return words <= MAX_WORDS ? { ...text, remark } : fallback;
 }

@@ -42,8 +42,11 @@ export function liveContainer(task: TaskView, machine: MachineView | undefined):
 }
 
 /** Returns true for a host that believes it is in a swarm, but is not among the displayed swarm's nodes. */
-export const isStranger = ({ swarm, power }: MachineView, node: NodeView | undefined, { nodes }: Snapshot): boolean =>
-  !node && swarm === 'active' && power && nodes.length > 0;
+export const isUnlistedHost = (
+  { swarm, power }: MachineView,
+  node: NodeView | undefined,
+  { nodes }: Snapshot,
+): boolean => !node && swarm === 'active' && power && nodes.length > 0;
 
 export type StopCause =
   'host-removed' | 'powered-off' | 'left' | 'daemon-stopped' | 'container-ended' | 'container-rerun';

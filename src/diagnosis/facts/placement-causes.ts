@@ -4,7 +4,7 @@ import type { EventOf } from '../../protocol/events.ts';
 import type { NodeRejection } from '../../protocol/reasons.ts';
 import { TRACED_REJECTIONS } from '../../protocol/scheduler-limits.ts';
 import type { PlacementCause } from '../../protocol/surprise.ts';
-import { decidingRule } from './decision-figures.ts';
+import { decidingRule } from './decision-metrics.ts';
 
 /** The positions of two task counts in a `RankedNode`. */
 const SERVICE_TASKS = 2;
@@ -13,33 +13,34 @@ const ALL_TASKS = 3;
 type Assignment = EventOf<'scheduler.decision'>['data'];
 
 /** A cause that agrees with a decision. It is not `isDecisive` if another node was just as good by that measure. */
-export interface Reading {
+export interface CauseMatch {
   cause: PlacementCause;
   isDecisive: boolean;
 }
 
 /** Returns the causes that agree with a decision, the most specific first. A decision without detail has none. */
-export function readingsOf(data: Assignment): Reading[] {
+export function causeMatchesOf(data: Assignment): CauseMatch[] {
   if (!data.ranking) return [];
   const rule = decidingRule(data);
-  if (rule === 'only') return exclusions(data).map((cause) => ({ cause, isDecisive: true }));
+  if (rule === 'only') return exclusionCauses(data).map((cause) => ({ cause, isDecisive: true }));
   if (rule === 'preference') return [{ cause: { is: 'preference' }, isDecisive: true }];
-  const own = data.ranking.find(([name]) => name === data.node);
+  const chosen = data.ranking.find(([name]) => name === data.node);
   const isLeast = (key: typeof SERVICE_TASKS | typeof ALL_TASKS): boolean =>
-    own !== undefined && data.ranking!.every((other) => own[key] <= other[key]);
-  const readings: Reading[] = [];
-  if (isLeast(SERVICE_TASKS))
-    readings.push({ cause: { is: 'fewest-of-service' }, isDecisive: rule === 'serviceTasks' });
-  if (isLeast(ALL_TASKS)) readings.push({ cause: { is: 'fewest' }, isDecisive: rule === 'allTasks' });
-  return readings;
+    chosen !== undefined && data.ranking!.every((other) => chosen[key] <= other[key]);
+  const matches: CauseMatch[] = [];
+  if (isLeast(SERVICE_TASKS)) matches.push({ cause: { is: 'fewest-of-service' }, isDecisive: rule === 'serviceTasks' });
+  if (isLeast(ALL_TASKS)) matches.push({ cause: { is: 'fewest' }, isDecisive: rule === 'allTasks' });
+  return matches;
 }
 
 /** Returns the causes that account for every rejected node, if all of those were unavailable. */
-export function unavailability(data: Assignment): PlacementCause[] {
+export function unavailabilityCauses(data: Assignment): PlacementCause[] {
   const { filters = {}, refused = [] } = data;
   if (Object.keys(filters).join() !== 'ready') return [];
   // The list of rejected nodes may be only a sample.
-  const states = new Set(refused.length < TRACED_REJECTIONS ? refused.map((node) => stateOf(codeOf(node))) : ['']);
+  const states = new Set(
+    refused.length < TRACED_REJECTIONS ? refused.map((node) => stateOf(firstRejectionOf(node))) : [''],
+  );
   const areAll = (...allowed: string[]): boolean => [...states].every((state) => allowed.includes(state));
   const causes: PlacementCause[] = [];
   if (states.has('unknown') && areAll('unknown', 'down', 'disconnected')) causes.push({ is: 'reconnected' });
@@ -50,10 +51,10 @@ export function unavailability(data: Assignment): PlacementCause[] {
 
 /** Returns the names of the rejected nodes that were not Ready. */
 export function unreadyNodes({ refused = [] }: Assignment): string[] {
-  return refused.filter((node) => codeOf(node)?.code === 'not-ready').map(([name]) => name);
+  return refused.filter((node) => firstRejectionOf(node)?.code === 'not-ready').map(([name]) => name);
 }
 
-const codeOf = ([, , , , [first]]: RejectedNode): NodeRejection | undefined => first;
+const firstRejectionOf = ([, , , , [first]]: RejectedNode): NodeRejection | undefined => first;
 
 const stateOf = (rejection: NodeRejection | undefined): string =>
   rejection?.code === 'not-ready' ? rejection.state : 'inactive';
@@ -62,10 +63,10 @@ const stateOf = (rejection: NodeRejection | undefined): string =>
  * Returns why no other node qualified. A node that an earlier task of the batch has filled still counts among the
  * `candidates`, and the event does not say why it was excluded.
  */
-function exclusions(data: Assignment): PlacementCause[] {
+function exclusionCauses(data: Assignment): PlacementCause[] {
   if (data.candidates > 1) return [{ is: 'filters' }];
   if (Object.keys(data.filters ?? {}).length === 0) return [];
-  return [...unavailability(data), ...unmetRequirement(data), { is: 'filters' }];
+  return [...unavailabilityCauses(data), ...unmetRequirement(data), { is: 'filters' }];
 }
 
 function unmetRequirement({ filters = {}, refused = [], requirements = [] }: Assignment): PlacementCause[] {
@@ -75,7 +76,9 @@ function unmetRequirement({ filters = {}, refused = [], requirements = [] }: Ass
   const [only, ...more] = requirements.filter((one) => one.code === 'constraint');
   if (only && more.length === 0) return [{ is: 'constraint', expression: only.expression.replaceAll(' ', '') }];
   const [expression, ...others] = new Set(
-    refused.map(codeOf).flatMap((one) => (one?.code === 'constraint' ? one.key + one.operator + one.value : [])),
+    refused
+      .map(firstRejectionOf)
+      .flatMap((one) => (one?.code === 'constraint' ? one.key + one.operator + one.value : [])),
   );
   return expression && others.length === 0 && refused.length < TRACED_REJECTIONS
     ? [{ is: 'constraint', expression }]

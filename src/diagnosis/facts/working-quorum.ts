@@ -12,18 +12,18 @@ export interface WorkingQuorum extends QuorumView {
   staleLeader: string | null;
 }
 
-let latest: (Topology & { result: WorkingQuorum }) | undefined;
+let cached: (Topology & { result: WorkingQuorum }) | undefined;
 
 /** Returns the corrected quorum, or null while no manager runs. Pass the whole snapshot, not a filtered one. */
 export function workingQuorum({ machines, quorum, links, nodes }: Topology): WorkingQuorum | null {
   if (!quorum) return null;
   // The nodes' states matter only without a leader.
-  const isStale = latest?.result.leader === null && latest.nodes !== nodes;
-  if (latest?.machines !== machines || latest.quorum !== quorum || latest.links !== links || isStale) {
+  const isStale = cached?.result.leader === null && cached.nodes !== nodes;
+  if (cached?.machines !== machines || cached.quorum !== quorum || cached.links !== links || isStale) {
     const topology = { machines, quorum, links, nodes };
-    latest = { ...topology, result: corrected(topology, quorum) };
+    cached = { ...topology, result: corrected(topology, quorum) };
   }
-  return latest.result;
+  return cached.result;
 }
 
 function corrected(topology: Topology, quorum: QuorumView): WorkingQuorum {

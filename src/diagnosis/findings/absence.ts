@@ -2,16 +2,16 @@
 import type { NodeFigures } from '../../protocol/finding.ts';
 import { blockTowards, dropsRaft } from '../../protocol/reachability.ts';
 import type { EventRef } from '../facts/history/event-ref.ts';
-import { type AbsentNode, cutLeader, hasDeparted } from '../facts/situation/absent-nodes.ts';
+import { type AbsentNode, hasDeparted, unreachableLeader } from '../facts/situation/absent-nodes.ts';
 import { REJOINS_WITHIN, type ReturnedMachine } from '../facts/situation/returned-nodes.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { silencingClock } from './clock-wrong/rule.ts';
 import { hasBadLink } from './link-degraded/rule.ts';
-import { CLUSTER, type Entry, type Found } from './rule.ts';
+import { CLUSTER_SUBJECT, type FindingEntry, type FindingSet } from './rule.ts';
 
-export function rejoining({ returned, now, reach }: Situation, found: Found): ReturnedMachine[] {
+export function rejoiningNodes({ returned, now, reach }: Situation, found: FindingSet): ReturnedMachine[] {
   // A node may work in the other swarm, and never return to this one.
-  if (found.get(CLUSTER.id, 'several-swarms')) return [];
+  if (found.get(CLUSTER_SUBJECT.id, 'several-swarms')) return [];
   // Without a quorum, a worker cannot rejoin however long it waits.
   const isInTime = ({ machine, repaired }: ReturnedMachine): boolean =>
     now - repaired.at < REJOINS_WITHIN || (!reach.hasQuorum && machine.role === 'worker');
@@ -19,24 +19,27 @@ export function rejoining({ returned, now, reach }: Situation, found: Found): Re
 }
 
 /** The absent nodes that have neither left nor been repaired. */
-export function failedNodes(situation: Situation, found: Found): AbsentNode[] {
-  const returning = new Set(rejoining(situation, found).map(({ machine }) => machine.nodeId));
+export function failedNodes(situation: Situation, found: FindingSet): AbsentNode[] {
+  const returning = new Set(rejoiningNodes(situation, found).map(({ machine }) => machine.nodeId));
   return situation.absent.filter(({ id, outage }) => !hasDeparted(outage) && !returning.has(id));
 }
 
 /** Returns the finding's `agent` field, which says why a running node's agent is not heard. */
-export function agentOf(
+export function agentField(
   { name, machine, outage }: AbsentNode,
   { history, isWatched, reach }: Situation,
 ): Pick<NodeFigures, 'agent'> {
   if (outage || isWatched) return {};
   const error = history.nodes.machines.get(name)?.refused?.error ?? null;
-  const cutFrom = cutLeader(machine, reach, history);
+  const cutFrom = unreachableLeader(machine, reach, history);
   return { agent: { error, ...(machine?.dropsReplies && { dropsReplies: true }), ...(cutFrom && { cutFrom }) } };
 }
 
 /** Returns the finding's `also` field, which lists the node's further faults. */
-export function alsoOf({ name, machine, outage }: AbsentNode, situation: Situation): Pick<NodeFigures, 'also'> {
+export function otherFaultsField(
+  { name, machine, outage }: AbsentNode,
+  situation: Situation,
+): Pick<NodeFigures, 'also'> {
   if (!machine || !outage) return {};
   const { reach, history, snapshot } = situation;
   // Without a quorum, it could form a majority with any of the managers.
@@ -49,13 +52,13 @@ export function alsoOf({ name, machine, outage }: AbsentNode, situation: Situati
   return also.length > 0 ? { also } : {};
 }
 
-export function causesOf(
+export function absenceCauses(
   { id, name, outage, since, wasCutOff }: AbsentNode,
-  found: Found,
+  found: FindingSet,
   situation: Situation,
-): (Entry | EventRef | null | undefined)[] {
+): (FindingEntry | EventRef | null | undefined)[] {
   const { reach, history } = situation;
-  if (outage === 'partition' || wasCutOff) return [found.get(CLUSTER.id, 'partition'), since];
+  if (outage === 'partition' || wasCutOff) return [found.get(CLUSTER_SUBJECT.id, 'partition'), since];
   if (outage === 'error') return [found.get(id, 'manager-stopped', 'disk-full'), since];
   if (outage) return [since];
   if (history.nodes.machines.get(name)?.refused) {
@@ -65,14 +68,14 @@ export function causesOf(
     );
   }
   const isCutFromManager = reach.group.some((manager) => history.links.cutSince(name, manager.name));
-  const links = found.get(CLUSTER.id, 'link-degraded');
-  const own = situation.machineNamed(name);
+  const links = found.get(CLUSTER_SUBJECT.id, 'link-degraded');
+  const machine = situation.machineNamed(name);
   const hasBadLinkToManager = reach.group.some(
-    (manager) => own && hasBadLink([own, manager], situation.snapshot.links),
+    (manager) => machine && hasBadLink([machine, manager], situation.snapshot.links),
   );
   // The node's own firewall is the likeliest cause, then the leader's. An agent can avoid any other manager.
   const leader = history.raft.leaderships.at(-1)?.leader;
-  const weight = ({ subject }: Entry): number => [leader, name].indexOf(subject.name);
+  const weight = ({ subject }: FindingEntry): number => [leader, name].indexOf(subject.name);
   const firewalls = found
     .withCode('port-blocked')
     .filter(
@@ -82,7 +85,7 @@ export function causesOf(
     .sort((a, b) => weight(b) - weight(a));
   // Rules that leave a node no manager to turn to are certain to silence it, and a bad link is not.
   const isLockedOut =
-    own && (own.raft !== null || reach.group.every((manager) => blockTowards(own, manager, undefined)));
+    machine && (machine.raft !== null || reach.group.every((manager) => blockTowards(machine, manager, undefined)));
   return [
     found.withCode('partition').find(({ figures }) => figures.disconnected || isCutFromManager),
     found.get(id, 'manager-stopped'),

@@ -9,7 +9,7 @@ import { latest, SECOND } from '../facts/history/event-ref.ts';
 import type { ServiceRecord } from '../facts/history/service-history.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { hasEnded } from '../facts/situation/task-index.ts';
-import { GOSSIP, isNamed, RECENT, resolves, targetOf } from './failure-causes.ts';
+import { FAILURE_COUNTS_FOR, GOSSIP_DELAY, isNamed, resolves, targetServiceOf } from './failure-causes.ts';
 
 /** A caller that has not tried again this long after its target came up is no longer waiting. */
 const RETRIES_WITHIN = 5 * SECOND;
@@ -20,9 +20,9 @@ const NEXT_WRITE_WITHIN = 6 * SECOND;
 export function earlyCallOf(connection: ConnectionView, situation: Situation): EarlyCall | null {
   const { key, lastFailure, lastSuccessAt, failures = [] } = connection;
   if (!lastFailure) return null;
-  const runs = failures.filter(({ at }) => at === lastFailure.at || situation.now - at < RECENT);
-  if (!runs.every((run) => isUnannounced(run) || isBooting(run))) return null;
-  const service = targetOf(connection, situation);
+  const runs = failures.filter(({ at }) => at === lastFailure.at || situation.now - at < FAILURE_COUNTS_FOR);
+  if (!runs.every((run) => isTargetUnknown(run) || isBooting(run))) return null;
+  const service = targetServiceOf(connection, situation);
   if (!service || !canReach(connection, service, situation))
     return mayBeDeployedYet(connection, situation)
       ? { connection: key, target: connection.target.host, isWaiting: true }
@@ -33,12 +33,12 @@ export function earlyCallOf(connection: ConnectionView, situation: Situation): E
   if ((lastSuccessAt ?? 0) > lastFailure.at) return { ...call, isWaiting: false };
   const { running, interrupted } = record.firstStart;
   if (!running) return !interrupted && isOnItsWayUp(service, record, situation) ? { ...call, isWaiting: true } : null;
-  if (situation.runningOf(service) <= 0 || situation.failuresOf(service).length > 0) return null;
+  if (situation.runningCount(service) <= 0 || situation.failuresOf(service).length > 0) return null;
   return { ...call, isWaiting: situation.now - Math.max(running.at, lastFailure.at) < RETRIES_WITHIN };
 }
 
 /** Returns true if the request failed because its node knew no task of the target. */
-const isUnannounced = ({ drop, reason }: FailureRun): boolean =>
+const isTargetUnknown = ({ drop, reason }: FailureRun): boolean =>
   (drop ?? reason) === 'name not found' || drop === 'no backend' || drop === 'port not published';
 
 const isBooting = ({ refusal }: FailureRun): boolean => refusal?.is === 'starting';
@@ -46,7 +46,7 @@ const isBooting = ({ refusal }: FailureRun): boolean => refusal?.is === 'startin
 /** The first start lasts until the nodes have learned of a running task, and its program listens. */
 function isDuringFirstStart(run: FailureRun, { firstStart: { running, interrupted } }: ServiceRecord): boolean {
   if (interrupted && run.at >= interrupted.at) return false;
-  return !running || run.at <= running.at + (isBooting(run) ? RECENT : GOSSIP);
+  return !running || run.at <= running.at + (isBooting(run) ? FAILURE_COUNTS_FOR : GOSSIP_DELAY);
 }
 
 /** Returns true if the caller will find the service once it is up. Clients use its published port. */
@@ -70,7 +70,7 @@ function isOnItsWayUp(service: ServiceView, { created, unallocated }: ServiceRec
 
 function isProgressing(task: TaskView, situation: Situation): boolean {
   if (hasEnded(task) || task.err || situation.hasFailedCheck(task)) return false;
-  if (task.state === 'new' && situation.recordOf(task)?.unallocated) return false;
+  if (task.state === 'new' && situation.taskRecordOf(task)?.unallocated) return false;
   return !situation.absent.some(({ id }) => id === task.nodeId);
 }
 

@@ -5,10 +5,10 @@ import type { Micros } from '../../protocol/events.ts';
 import type { Unreached } from '../../protocol/finding.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import { SECOND } from '../facts/history/event-ref.ts';
-import { type Failure, JUST_BEFORE } from '../facts/history/task-record.ts';
+import { DEPENDENT_EXIT_WITHIN, type Failure } from '../facts/history/task-record.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { GOSSIP, isNamed, RECENT } from './failure-causes.ts';
-import type { Entry, Found } from './rule.ts';
+import { FAILURE_COUNTS_FOR, GOSSIP_DELAY, isNamed } from './failure-causes.ts';
+import type { FindingEntry, FindingSet } from './rule.ts';
 
 /** A few attempts of a crash loop fit into this time. */
 const USED_WITHIN = 45 * SECOND;
@@ -25,23 +25,24 @@ function failedCalls(
     .flatMap(({ target: { host }, failures = [], lastSuccessAt }) =>
       failures.map((run) => ({ host, run, lastSuccessAt: lastSuccessAt ?? 0 })),
     )
-    .filter(({ run }) => run.since <= at && run.at >= from - JUST_BEFORE);
+    .filter(({ run }) => run.since <= at && run.at >= from - DEPENDENT_EXIT_WITHIN);
 }
 
 /** Returns the host that a service failed to reach just before a time or span, and whether it has reached it since. */
-export function unreachedBy(service: ServiceView, at: Micros, situation: Situation, from = at): Unreached {
+export function unreachedHostOf(service: ServiceView, at: Micros, situation: Situation, from = at): Unreached {
   const calls = failedCalls(service, at, situation, from)
     .filter(({ host }) => !isOwnName(host, service))
     .sort((a, b) => b.run.at - a.run.at);
-  const open = calls.find(({ run, lastSuccessAt }) => lastSuccessAt <= run.at);
+  const unanswered = calls.find(({ run, lastSuccessAt }) => lastSuccessAt <= run.at);
   // The end of another service's task breaks its connections without a failed request, and may be the reason instead.
-  const isRival = ({ from, to, target }: ConnectionView): boolean =>
+  const isOtherSuspect = ({ from, to, target }: ConnectionView): boolean =>
     from?.id === service.id &&
-    target.host !== open?.host &&
+    target.host !== unanswered?.host &&
     to !== null &&
     to.id !== service.id &&
     hasJustEnded(to.id, at, situation);
-  if (open) return situation.snapshot.network?.connections.some(isRival) ? {} : { unreached: open.host };
+  if (unanswered)
+    return situation.snapshot.network?.connections.some(isOtherSuspect) ? {} : { unreached: unanswered.host };
   const recovered = calls.find(({ lastSuccessAt }) => lastSuccessAt > from);
   if (!recovered) return {};
   return {
@@ -56,14 +57,15 @@ function hasStoppedFailing({ id }: ServiceView, host: string, situation: Situati
   const containers = network?.endpoints.filter(({ service }) => service === id).length ?? 0;
   if (containers <= 1 && !hasJustEnded(id, now, situation)) return true;
   // A request that hangs shows its failure late.
-  const isFresh = ({ at, reason }: FailureRun): boolean => now - at < (reason === 'timed out' ? RECENT : GOSSIP);
+  const isFresh = ({ at, reason }: FailureRun): boolean =>
+    now - at < (reason === 'timed out' ? FAILURE_COUNTS_FOR : GOSSIP_DELAY);
   return !network?.connections.some(
     ({ from, target, failures = [] }) => from?.id === id && target.host === host && failures.some(isFresh),
   );
 }
 
 /** Returns the services whose task ended just before this one's, and which this one has reached since. */
-export function regainedBy(service: ServiceView, at: Micros, situation: Situation): { regained?: string[] } {
+export function regainedServicesOf(service: ServiceView, at: Micros, situation: Situation): { regained?: string[] } {
   const names = (situation.snapshot.network?.connections ?? []).flatMap(({ from, to, target, lastSuccessAt }) =>
     from?.id === service.id &&
     to &&
@@ -78,18 +80,18 @@ export function regainedBy(service: ServiceView, at: Micros, situation: Situatio
 }
 
 /** Returns a service that this one has called lately, and that runs no task now. */
-export function lackedBy(service: ServiceView, situation: Situation): { lacks?: string } {
+export function missingDependencyOf(service: ServiceView, situation: Situation): { lacks?: string } {
   const since = Math.max(situation.now - USED_WITHIN, situation.historyOf(service)?.specChanged?.at ?? 0);
   for (const { from, to, lastSuccessAt, failures = [] } of situation.snapshot.network?.connections ?? []) {
     const target = from?.id === service.id && to && to.id !== service.id && situation.serviceWithId(to.id);
     const calledAt = Math.max(lastSuccessAt ?? 0, ...failures.map(({ at }) => at));
-    if (target && calledAt >= since && situation.runningOf(target) <= 0) return { lacks: target.name };
+    if (target && calledAt >= since && situation.runningCount(target) <= 0) return { lacks: target.name };
   }
   return {};
 }
 
 /** Returns a host to which the service's last request has failed. */
-export function stillFailingFor(service: ServiceView, situation: Situation): { stillFailing?: string } {
+export function stillFailingHostOf(service: ServiceView, situation: Situation): { stillFailing?: string } {
   const since = Math.max(situation.now - USED_WITHIN, situation.historyOf(service)?.specChanged?.at ?? 0);
   const call = failedCalls(service, situation.now, situation, since).find(
     ({ host, run, lastSuccessAt }) => !isOwnName(host, service) && run.at >= since && lastSuccessAt <= run.at,
@@ -99,7 +101,7 @@ export function stillFailingFor(service: ServiceView, situation: Situation): { s
 
 const hasJustEnded = (serviceId: string, at: Micros, { history }: Situation): boolean =>
   [...(history.services.services.get(serviceId)?.slots.values() ?? [])].some((slot) =>
-    slot.some(({ exited }) => exited && exited.at <= at && at - exited.at < JUST_BEFORE),
+    slot.some(({ exited }) => exited && exited.at <= at && at - exited.at < DEPENDENT_EXIT_WITHIN),
   );
 
 const isOwnName = (host: string, service: ServiceView): boolean =>
@@ -109,8 +111,8 @@ export function exitCauses(
   service: ServiceView,
   failure: Failure,
   situation: Situation,
-  found: Found,
-): (Entry | undefined)[] {
+  found: FindingSet,
+): (FindingEntry | undefined)[] {
   if (failure.kind !== 'exited' || failure.exitCode === 0) return [];
   return failedCalls(service, failure.at, situation).map(({ run: { detail } }) => {
     if (detail?.code === 'idle-timeout') return found.get(service.id, 'idle-timeout');

@@ -5,21 +5,21 @@ import type { FindingCode } from '../../protocol/finding.ts';
 import type { ContainerView, ServiceView } from '../../protocol/snapshot.ts';
 import { earliest, isAfter, SECOND } from '../facts/history/event-ref.ts';
 import type { TaskRecord } from '../facts/history/task-record.ts';
-import { chainFrom } from '../facts/load/calls.ts';
+import { callChainFrom } from '../facts/load/calls.ts';
 import type { ReturnedMachine } from '../facts/situation/returned-nodes.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { CLUSTER, type Entry, type Found } from './rule.ts';
+import { CLUSTER_SUBJECT, type FindingEntry, type FindingSet } from './rule.ts';
 
 /** A failure counts for this long, which covers a client's timeout and the pause before its next request. */
-export const RECENT = 15 * SECOND;
+export const FAILURE_COUNTS_FOR = 15 * SECOND;
 
 /** The load balancers learn of a task's change within this time. */
-export const GOSSIP = 2 * SECOND;
+export const GOSSIP_DELAY = 2 * SECOND;
 
-export interface Failing {
+export interface ExplainedRun {
   run: FailureRun;
   /** The finding behind it. Null if the cause is unknown, and undefined if it is known and has ended. */
-  cause: Entry | null | undefined;
+  cause: FindingEntry | null | undefined;
   /** The cause affects a further request that the target is waiting for. */
   isPassedOn: boolean;
 }
@@ -32,14 +32,14 @@ interface FailedCall {
   target: ServiceView | undefined;
 }
 
-export function explain(call: FailedCall, situation: Situation, found: Found): Failing {
+export function explainRun(call: FailedCall, situation: Situation, found: FindingSet): ExplainedRun {
   const { run, caller, target } = call;
   if (run.reason === 'name not found' && !shareNetwork(caller, target)) return { run, cause: null, isPassedOn: false };
-  const load = isSilent(run) && !found.get(target?.id, 'task-paused') && loadBehind(target, situation, found);
-  if (load) return { run, cause: unlessOver(load), isPassedOn: load.subject.id !== target?.id };
+  const load = isServerSilent(run) && !found.get(target?.id, 'task-paused') && loadBehind(target, situation, found);
+  if (load) return { run, cause: unlessCaughtUp(load), isPassedOn: load.subject.id !== target?.id };
   const direct = causeOf(call, situation, found);
   if (direct !== null) return { run, cause: direct, isPassedOn: false };
-  const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;
+  const behind = target && isServerSilent(run) ? causeBehind(target, situation, found) : undefined;
   const cause =
     behind ??
     blockedGossip(call, situation, found) ??
@@ -49,19 +49,23 @@ export function explain(call: FailedCall, situation: Situation, found: Found): F
   return { run, cause, isPassedOn: behind !== undefined };
 }
 
-const loadOf = (id: string | undefined, found: Found): Entry | undefined =>
+const loadOf = (id: string | undefined, found: FindingSet): FindingEntry | undefined =>
   found.get(id, 'overloaded', 'catching-up', 'caught-up');
 
-const unlessOver = (load: Entry): Entry | undefined => (load.code === 'caught-up' ? undefined : load);
+const unlessCaughtUp = (load: FindingEntry): FindingEntry | undefined => (load.code === 'caught-up' ? undefined : load);
 
 /** Returns the load finding of this service or of one that it waits for. A recovery counts while its failures do. */
-export function loadBehind(service: ServiceView | undefined, situation: Situation, found: Found): Entry | undefined {
-  if (!service || situation.strains.length === 0) return undefined;
-  const loads = chainFrom(service.id, situation.snapshot).flatMap((id) => loadOf(id, found) ?? []);
-  return loads.findLast(unlessOver) ?? loads.find(({ since }) => situation.now - since.at < RECENT);
+export function loadBehind(
+  service: ServiceView | undefined,
+  situation: Situation,
+  found: FindingSet,
+): FindingEntry | undefined {
+  if (!service || situation.overloads.length === 0) return undefined;
+  const loads = callChainFrom(service.id, situation.snapshot).flatMap((id) => loadOf(id, found) ?? []);
+  return loads.findLast(unlessCaughtUp) ?? loads.find(({ since }) => situation.now - since.at < FAILURE_COUNTS_FOR);
 }
 
-export function targetOf({ from, to, target }: ConnectionView, situation: Situation): ServiceView | undefined {
+export function targetServiceOf({ from, to, target }: ConnectionView, situation: Situation): ServiceView | undefined {
   const { services } = situation.snapshot;
   if (!from)
     return services.find(({ ports }) =>
@@ -98,16 +102,20 @@ function containersByPort(
 }
 
 /** Returns the finding of a locked manager, which opens no published port. `via` is null for several entry nodes. */
-const lockedEntry = (via: FailureRun['via'], found: Found): Entry | undefined =>
+const lockedEntry = (via: FailureRun['via'], found: FindingSet): FindingEntry | undefined =>
   [...found.withCode('node-silent'), ...found.withCode('node-down')].find(
     ({ subject, figures }) => figures.outage === 'locked' && (via === null || via === subject.name),
   );
 
-function causeOf({ run, port, target: service }: FailedCall, situation: Situation, found: Found): Failing['cause'] {
+function causeOf(
+  { run, port, target: service }: FailedCall,
+  situation: Situation,
+  found: FindingSet,
+): ExplainedRun['cause'] {
   const { detail, drop, via, refusal } = run;
   if (drop === 'overloaded') {
     const load = loadOf(service?.id, found);
-    return load ? unlessOver(load) : null;
+    return load ? unlessCaughtUp(load) : null;
   }
   const update = found.get(service?.id, 'update-running', 'update-paused');
   const byPort = service && update && containersByPort(service, port, situation);
@@ -146,7 +154,7 @@ function causeOf({ run, port, target: service }: FailedCall, situation: Situatio
     case 'link-congested':
     case 'packet-loss':
     case 'backoff':
-      return found.get(CLUSTER.id, 'link-degraded');
+      return found.get(CLUSTER_SUBJECT.id, 'link-degraded');
     case 'mtu-exceeded':
       return found.get(idOf(detail.node), 'mtu-mismatch');
     case 'subnet-overlap':
@@ -156,7 +164,7 @@ function causeOf({ run, port, target: service }: FailedCall, situation: Situatio
       return undefined;
     case 'no-reply':
     case 'server-silent': {
-      const links = found.get(CLUSTER.id, 'link-degraded');
+      const links = found.get(CLUSTER_SUBJECT.id, 'link-degraded');
       // A paused task may also hang behind the service that was called.
       if (links)
         return (
@@ -167,7 +175,7 @@ function causeOf({ run, port, target: service }: FailedCall, situation: Situatio
   }
   const booted = drop === 'network not here' && situation.returned.find((one) => isWithoutNetworks(one, situation));
   if (booted) return found.get(booted.machine.nodeId, 'node-rejoining');
-  const isEmpty = service !== undefined && situation.runningOf(service) <= 0;
+  const isEmpty = service !== undefined && situation.runningCount(service) <= 0;
   const empty = isEmpty
     ? found.get(
         service.id,
@@ -207,20 +215,20 @@ function causeOf({ run, port, target: service }: FailedCall, situation: Situatio
   const isUnknown = (drop ?? run.reason) === 'name not found' && !isEmpty;
   const isFrozen =
     service &&
-    (isUninformed(run) || detail?.code === 'no-reply') &&
+    (lacksTaskKnowledge(run) || detail?.code === 'no-reply') &&
     situation.machineNamed(via ?? '')?.troubles?.paused;
   return (
     empty ??
     (isFrozen ? found.absenceOf(idOf(via ?? '')) : undefined) ??
     (isEmpty && found.get(service.id, 'update-running') ? lostHost(service, situation, found) : undefined) ??
-    found.get(isUnknown ? undefined : service?.id, ...taskTroublesBehind(run, isEmpty)) ??
+    found.get(isUnknown ? undefined : service?.id, ...taskProblemCodes(run, isEmpty)) ??
     (service && onlyHost(service, situation, found)) ??
     null
   );
 }
 
 /** Returns the shortage of a service that has run before. A new one is merely starting. */
-function afterLoss(service: ServiceView, situation: Situation, found: Found): Entry | undefined {
+function afterLoss(service: ServiceView, situation: Situation, found: FindingSet): FindingEntry | undefined {
   const slots = [...(situation.historyOf(service)?.slots.values() ?? [])];
   return slots.some((slot) => slot.length > 1)
     ? found.get(service.id, 'task-failed', 'tasks-missing', 'update-running')
@@ -228,7 +236,7 @@ function afterLoss(service: ServiceView, situation: Situation, found: Found): En
 }
 
 /** Returns the codes of the target's findings that can make a request fail in this way. */
-function taskTroublesBehind({ drop, detail }: FailureRun, isEmpty: boolean): FindingCode[] {
+function taskProblemCodes({ drop, detail }: FailureRun, isEmpty: boolean): FindingCode[] {
   // One running task is enough for a load balancer.
   if (drop === 'no backend' && !isEmpty) return ['crash-loop', 'unhealthy', 'task-failed'];
   if (drop === 'does not answer') return ['task-paused'];
@@ -240,30 +248,30 @@ function taskTroublesBehind({ drop, detail }: FailureRun, isEmpty: boolean): Fin
 export const isRefusedByProgram = ({ refusal }: FailureRun): boolean =>
   refusal?.is === 'other-port' || refusal?.is === 'idle' || refusal?.is === 'loopback';
 
-export const isSilent = ({ detail }: FailureRun): boolean => detail?.code === 'server-silent';
+export const isServerSilent = ({ detail }: FailureRun): boolean => detail?.code === 'server-silent';
 
 /** Returns the known cause of a service's own failed requests, or of those of the services that it waits for. */
 function causeBehind(
   service: ServiceView,
   situation: Situation,
-  found: Found,
+  found: FindingSet,
   seen = new Set<string>(),
   isFar = false,
-): Entry | undefined {
+): FindingEntry | undefined {
   seen.add(service.id);
   const answering: ServiceView[] = [];
   for (const connection of situation.snapshot.network?.connections ?? []) {
     if (connection.from?.id !== service.id) continue;
-    const target = targetOf(connection, situation);
+    const target = targetServiceOf(connection, situation);
     for (const run of connection.failures ?? []) {
-      if (situation.now - run.at >= RECENT || (isFar && run.reason !== 'timed out')) continue;
-      const isFurther = target && isSilent(run) && !seen.has(target.id);
+      if (situation.now - run.at >= FAILURE_COUNTS_FOR || (isFar && run.reason !== 'timed out')) continue;
+      const isFurther = target && isServerSilent(run) && !seen.has(target.id);
       const cause =
         causeOf({ run, port: connection.target.port, target }, situation, found) ??
         (isFurther ? causeBehind(target, situation, found, seen) : undefined);
       if (cause && run.at >= cause.origin.at) return cause;
     }
-    if (target && situation.now - (connection.lastSuccessAt ?? Number.NEGATIVE_INFINITY) < RECENT)
+    if (target && situation.now - (connection.lastSuccessAt ?? Number.NEGATIVE_INFINITY) < FAILURE_COUNTS_FOR)
       answering.push(target);
   }
   // A service that answers only after a timeout of its own is too late for the client.
@@ -275,13 +283,17 @@ function causeBehind(
 }
 
 /** Returns a node's absence if the service runs only on absent nodes. It lacks no task yet, as they still run. */
-function onlyHost({ id, running }: ServiceView, { absent, tasks }: Situation, found: Found): Entry | undefined {
+function onlyHost(
+  { id, running }: ServiceView,
+  { absent, tasks }: Situation,
+  found: FindingSet,
+): FindingEntry | undefined {
   const hosts = absent.flatMap((node) => tasks.runningOn(node.id).filter(({ serviceId }) => serviceId === id));
   return hosts.length >= running ? found.absenceOf(hosts[0]?.nodeId) : undefined;
 }
 
 /** Returns the absence of a node with a task that was last known to run, even if an update is under way. */
-function lostHost({ id }: ServiceView, { absent, tasks }: Situation, found: Found): Entry | undefined {
+function lostHost({ id }: ServiceView, { absent, tasks }: Situation, found: FindingSet): FindingEntry | undefined {
   const host = absent.find((node) =>
     tasks.on(node.id).some(({ serviceId, state }) => serviceId === id && state === 'running'),
   );
@@ -289,7 +301,7 @@ function lostHost({ id }: ServiceView, { absent, tasks }: Situation, found: Foun
 }
 
 /** Returns true if the request failed because its node does not know the service's tasks. */
-const isUninformed = ({ drop, reason }: FailureRun): boolean =>
+const lacksTaskKnowledge = ({ drop, reason }: FailureRun): boolean =>
   (drop ?? reason) === 'name not found' || drop === 'no backend' || drop === 'no such address';
 
 /** Returns true if both share a network, or if the caller is an outside client, which uses a published port. */
@@ -300,9 +312,9 @@ export const shareNetwork = (caller: ServiceView | undefined, target: ServiceVie
 function frozenCaller(
   { run, caller, target }: FailedCall,
   { absent, history }: Situation,
-  found: Found,
-): Entry | undefined {
-  if (!caller || !target || run.via || !isUninformed(run)) return undefined;
+  found: FindingSet,
+): FindingEntry | undefined {
+  if (!caller || !target || run.via || !lacksTaskKnowledge(run)) return undefined;
   const changed = history.services.services.get(target.id)?.lastEvent;
   const calls = ({ state, taskId }: ContainerView): boolean =>
     state === 'running' && history.services.tasks.get(taskId ?? '')?.serviceId === caller.id;
@@ -313,8 +325,11 @@ function frozenCaller(
 }
 
 /** Returns the finding of a Down node that sent all the requests, from replaced containers that still run. */
-const oldCaller = ({ run, caller }: FailedCall, { machineNamed }: Situation, found: Found): Entry | undefined =>
-  caller && found.get(machineNamed(run.via ?? '')?.nodeId, 'node-down');
+const oldCaller = (
+  { run, caller }: FailedCall,
+  { machineNamed }: Situation,
+  found: FindingSet,
+): FindingEntry | undefined => caller && found.get(machineNamed(run.via ?? '')?.nodeId, 'node-down');
 
 /**
  * Returns the firewall or partition that keeps a node from learning the service's tasks. Gossip finds a way around a
@@ -323,12 +338,12 @@ const oldCaller = ({ run, caller }: FailedCall, { machineNamed }: Situation, fou
 function blockedGossip(
   { run, caller, target }: FailedCall,
   { machineNamed, tasks, history }: Situation,
-  found: Found,
-): Entry | undefined {
-  if (!isUninformed(run) || !shareNetwork(caller, target) || !target?.running) return undefined;
+  found: FindingSet,
+): FindingEntry | undefined {
+  if (!lacksTaskKnowledge(run) || !shareNetwork(caller, target) || !target?.running) return undefined;
   // Between two tasks there was nothing to know.
   const wasServing = ({ running, stopped, exited }: TaskRecord): boolean =>
-    running !== null && running.at + GOSSIP <= run.at && (earliest([stopped, exited])?.at ?? run.at) >= run.at;
+    running !== null && running.at + GOSSIP_DELAY <= run.at && (earliest([stopped, exited])?.at ?? run.at) >= run.at;
   const records = [...(history.services.services.get(target.id)?.slots.values() ?? [])];
   if (records.length > 0 && !records.some((slot) => slot.some(wasServing))) return undefined;
   // Only the node that lacks the news, and one that has to send it, matter.

@@ -4,18 +4,18 @@
  */
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import * as allTraits from './all-traits.ts';
-import { DEFAULT_TRAITS, type OwnTraits, type Told, type Traits } from './traits.ts';
+import { type CaptionRole, DEFAULT_TRAITS, type TraitOverrides, type Traits } from './traits.ts';
 
 export const TRAITS = Object.fromEntries(
-  Object.entries(allTraits satisfies Record<FindingCode, OwnTraits>).map(([code, own]) => [
+  Object.entries(allTraits satisfies Record<FindingCode, TraitOverrides>).map(([code, overrides]) => [
     code,
-    { ...DEFAULT_TRAITS, ...own },
+    { ...DEFAULT_TRAITS, ...overrides },
   ]),
 ) as Readonly<Record<FindingCode, Traits>>;
 
-export function toldAs(finding: Finding, findings: readonly Finding[] = []): Told {
-  const { told } = TRAITS[finding.code];
-  return typeof told === 'function' ? told(finding, findings) : told;
+export function captionRoleOf(finding: Finding, findings: readonly Finding[] = []): CaptionRole {
+  const { captionRole: role } = TRAITS[finding.code];
+  return typeof role === 'function' ? role(finding, findings) : role;
 }
 
 /** The codes of the findings that can explain missing tasks, the most informative first. */
@@ -31,4 +31,4 @@ export const SHORTAGES: readonly FindingCode[] = Object.entries(TRAITS)
 export const allowsRecovery = ({ code, severity }: Pick<Finding, 'code' | 'severity'>): boolean =>
   severity === 'note'
     ? code !== 'volume-left-behind' && TRAITS[code].failure === null
-    : TRAITS[code].aspect === 'absence' || (code === 'requests-failing' && severity === 'progress');
+    : TRAITS[code].category === 'absence' || (code === 'requests-failing' && severity === 'progress');

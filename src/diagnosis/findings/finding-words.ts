@@ -2,31 +2,31 @@
 
 import type { ObjectRef } from '../../protocol/events.ts';
 import { type Finding, type FindingCode, type FindingOf, isLostForGood } from '../../protocol/finding.ts';
-import { entryOf } from '../words/findings/node-words.ts';
-import { DEMOTE, isCommand, REMOVE_NODE, run, type Step, stepsOf } from '../words/findings/remedy.ts';
+import { nodeArgumentOf } from '../words/findings/node-words.ts';
+import { DEMOTE, isCommand, REMOVE_NODE, type RemedyStep, runCommand, stepsOf } from '../words/findings/remedy.ts';
 import { remedyText } from '../words/findings/remedy-text.ts';
 import { servicePs } from '../words/findings/service-words.ts';
-import type { FindingWords, Prevention, Words } from '../words/findings/words.ts';
+import type { FindingText, FindingTextBuilder, Prevention } from '../words/findings/words.ts';
 import * as allWords from './all-words.ts';
-import { allowsRecovery, TRAITS, toldAs } from './finding-traits.ts';
+import { allowsRecovery, captionRoleOf, TRAITS } from './finding-traits.ts';
 import { causeOf } from './relations.ts';
 
-const WORDS: { [Code in FindingCode]: Words<Code> } = allWords;
+const TEXT_BUILDERS: { [Code in FindingCode]: FindingTextBuilder<Code> } = allWords;
 
-type CaptionLines = Omit<NonNullable<FindingWords['caption']>, 'recovered'>;
+type CaptionLines = Omit<NonNullable<FindingText['caption']>, 'recovered'>;
 
-type ShownWords = Record<'symptom' | 'cause' | 'details' | 'command' | 'remedy', string> & {
+type ShownText = Record<'symptom' | 'cause' | 'details' | 'command' | 'remedy', string> & {
   host?: string;
   misfit?: string;
-  fix?: FindingWords['fix'];
+  fix?: FindingText['fix'];
   caption?: CaptionLines;
 };
 
 /** Returns the final text of a finding. `findings` are all current ones. */
-export function wordsOf(finding: Finding, findings: readonly Finding[]): ShownWords {
+export function findingTextOf(finding: Finding, findings: readonly Finding[]): ShownText {
   const { kind, name } = finding.subject;
   const listing = kind === 'service' ? servicePs(name) : 'docker node ls';
-  const { symptom, cause, details, command = listing, host, misfit, fix, caption } = ownWords(finding, findings);
+  const { symptom, cause, details, command = listing, host, misfit, fix, caption } = unadaptedText(finding, findings);
   // No command can be typed on a host that is off.
   const isOff = findings.some(
     ({ subject, figures }) => subject.name === host && 'outage' in figures && figures.outage === 'power',
@@ -46,25 +46,25 @@ export function wordsOf(finding: Finding, findings: readonly Finding[]): ShownWo
 }
 
 const captionNow = (
-  { recovered, ...lines }: NonNullable<FindingWords['caption']>,
+  { recovered, ...lines }: NonNullable<FindingText['caption']>,
   findings: readonly Finding[],
 ): CaptionLines => (recovered && findings.every(allowsRecovery) ? { ...lines, rest: recovered } : lines);
 
-export function remedyOf(finding: Finding, findings: readonly Finding[]): Step[] {
-  const steps = stepsOf(ownWords(finding, findings).remedy).map((step) =>
-    isCommand(step) && step.node ? { ...step, node: entryOf(step.node, findings) } : step,
+export function remedyOf(finding: Finding, findings: readonly Finding[]): RemedyStep[] {
+  const steps = stepsOf(unadaptedText(finding, findings).remedy).map((step) =>
+    isCommand(step) && step.node ? { ...step, node: nodeArgumentOf(step.node, findings) } : step,
   );
   const loss = findings.find((one) => one.code === 'quorum-lost');
   return loss && steps.length > 0 ? withoutQuorum(steps, finding, loss) : steps;
 }
 
 export const preventionOf = (finding: Finding, isUpdate: boolean): Prevention | null =>
-  ownWords(finding, []).prevention?.(isUpdate) ?? null;
+  unadaptedText(finding, []).prevention?.(isUpdate) ?? null;
 
-const ownWords = (finding: Finding, findings: readonly Finding[]): FindingWords =>
-  (WORDS[finding.code] as Words<FindingCode>)(finding, causeOf(finding, findings), findings);
+const unadaptedText = (finding: Finding, findings: readonly Finding[]): FindingText =>
+  (TEXT_BUILDERS[finding.code] as FindingTextBuilder<FindingCode>)(finding, causeOf(finding, findings), findings);
 
-function withoutQuorum(steps: Step[], { code }: Finding, { figures }: FindingOf<'quorum-lost'>): Step[] {
+function withoutQuorum(steps: RemedyStep[], { code }: Finding, { figures }: FindingOf<'quorum-lost'>): RemedyStep[] {
   const commands = steps.filter(isCommand);
   const demoted = commands.find(({ command }) => command === DEMOTE)?.node;
   const awaitsElection = steps.some((step) => typeof step !== 'string' && step.is === 'await-election');
@@ -73,7 +73,7 @@ function withoutQuorum(steps: Step[], { code }: Finding, { figures }: FindingOf<
   if (demoted && figures.quorum && isLostForGood(figures.quorum, figures.missing))
     return figures.hasAutolock
       ? []
-      : [{ is: 'restore-quorum' }, run(REMOVE_NODE, { node: demoted, when: 'node-down' })];
+      : [{ is: 'restore-quorum' }, runCommand(REMOVE_NODE, { node: demoted, when: 'node-down' })];
   const isBlocked = TRAITS[code].failure === 'repeating' || commands.some(({ host }) => !host);
   return isBlocked ? [{ is: 'restore-quorum' }, ...steps] : steps;
 }
@@ -84,7 +84,7 @@ export function hintFor({ code, subject }: Finding, findings: readonly Finding[]
   if (failure !== 'repeating' && failure !== 'final') return undefined;
   const concerns = ({ figures, subject: own }: Finding): boolean =>
     own.id === subject.id || ('services' in figures && figures.services.includes(subject.name));
-  return findings.find((note) => toldAs(note) === 'as-cause' && concerns(note));
+  return findings.find((note) => captionRoleOf(note) === 'as-cause' && concerns(note));
 }
 
 /** The object whose page in the inspector explains the finding. */

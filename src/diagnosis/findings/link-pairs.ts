@@ -1,6 +1,6 @@
 /** Reduces the faulty links, which have one row per direction, to one row per pair of hosts. */
 import type { LinkView } from '../../protocol/snapshot.ts';
-import { pairOf, SLOW_FROM_MS } from '../facts/history/link-history.ts';
+import { pairKey, SLOW_FROM_MS } from '../facts/history/link-history.ts';
 
 interface Pairs {
   cut: LinkView[];
@@ -17,11 +17,11 @@ export const isHarmful = (link: LinkView): boolean =>
   link.clogged || link.loss >= HARMFUL_LOSS || longestDelay(link) >= HARMFUL_DELAY_MS;
 
 const NONE: Pairs = { cut: [], degraded: [] };
-const known = new WeakMap<readonly LinkView[], Pairs>();
+const pairsCache = new WeakMap<readonly LinkView[], Pairs>();
 
-export function pairsOf(links: readonly LinkView[] | undefined): Pairs {
+export function faultyPairsOf(links: readonly LinkView[] | undefined): Pairs {
   if (!links) return NONE;
-  const pairs = known.get(links) ?? {
+  const pairs = pairsCache.get(links) ?? {
     cut: onePerPair(links.filter(({ cut }) => cut)),
     degraded: onePerPair(
       links
@@ -35,14 +35,14 @@ export function pairsOf(links: readonly LinkView[] | undefined): Pairs {
         ),
     ),
   };
-  known.set(links, pairs);
+  pairsCache.set(links, pairs);
   return pairs;
 }
 
 function onePerPair(links: readonly LinkView[]): LinkView[] {
   const seen = new Set<string>();
   return links.filter(({ from, to }) => {
-    const key = pairOf(from, to);
+    const key = pairKey(from, to);
     const isFirst = !seen.has(key);
     seen.add(key);
     return isFirst;

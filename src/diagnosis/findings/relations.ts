@@ -9,19 +9,19 @@ export function causeOf({ cause }: Finding, findings: readonly Finding[]): Findi
 export const effectsOf = ({ id }: Finding, findings: readonly Finding[]): Finding[] =>
   findings.filter(({ cause }) => cause && 'finding' in cause && cause.finding === id);
 
-type Stated = Pick<Finding, 'code' | 'subject'>;
+type CodeAndSubject = Pick<Finding, 'code' | 'subject'>;
 
 /** Returns true for the Pending tasks of a service in a crash loop. The loop's finding is shown instead. */
-export const isBetweenAttempts = ({ code, subject }: Stated, all: readonly Stated[]): boolean =>
+export const isBetweenAttempts = ({ code, subject }: CodeAndSubject, all: readonly CodeAndSubject[]): boolean =>
   code === 'unschedulable' && all.some((one) => one.code === 'crash-loop' && one.subject.id === subject.id);
 
 /** Returns true if another waiting service should be shown instead, because its requests fail. */
-export function yieldsWhileWaiting(finding: Finding, findings: readonly Finding[]): boolean {
-  const isMissed = (one: Finding): boolean =>
+export function defersWhileWaiting(finding: Finding, findings: readonly Finding[]): boolean {
+  const failsRequests = (one: Finding): boolean =>
     one.code === finding.code &&
     !isBetweenAttempts(one, findings) &&
     effectsOf(one, findings).some(({ code }) => code === 'requests-failing');
-  return isBetweenAttempts(finding, findings) || (!isMissed(finding) && findings.some(isMissed));
+  return isBetweenAttempts(finding, findings) || (!failsRequests(finding) && findings.some(failsRequests));
 }
 
 const LOAD_CODES: readonly string[] = ['overloaded', 'catching-up', 'caught-up'];

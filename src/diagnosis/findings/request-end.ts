@@ -6,17 +6,17 @@ import type { EndpointView, FailedRequest } from '../../protocol/network-view.ts
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import { withoutIds } from '../../protocol/task-slot.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { tellingLine } from '../facts/situation/slot-failures.ts';
+import { mostRelevantLine } from '../facts/situation/slot-failures.ts';
 import { isNamed } from './failure-causes.ts';
 
-export function endOf(request: FailedRequest, situation: Situation): RequestEnd {
+export function requestEndOf(request: FailedRequest, situation: Situation): RequestEnd {
   const { result, server, target, caller, refusal, drop } = request;
   if (typeof result === 'number')
     return {
       is: 'answered',
       status: result,
       server: withoutIds(server?.name ?? target.host),
-      log: tellingLine(server?.log ?? []),
+      log: mostRelevantLine(server?.log ?? []),
     };
   const isLoopback = caller !== null && !caller.networks.includes('host') && /^(localhost$|127\.)/.test(target.host);
   if (isLoopback && result === 'connection refused') return { is: 'loopback' };
@@ -44,10 +44,10 @@ function unresolved({ target, caller }: FailedRequest, situation: Situation): Re
   }
   if (!caller) return { is: 'name-outside', service: name };
   if (service && isShared(service))
-    return situation.runningOf(service) > 0 ? null : { is: 'name-without-tasks', service: name };
+    return situation.runningCount(service) > 0 ? null : { is: 'name-without-tasks', service: name };
   if (!service && caller.networks.join() === 'bridge') return { is: 'default-bridge' };
-  const isBeside = container?.interfaces.some(({ networkName }) => caller.networks.includes(networkName));
-  return isBeside ? null : { is: 'name-apart', service: name };
+  const sharesNetwork = container?.interfaces.some(({ networkName }) => caller.networks.includes(networkName));
+  return sharesNetwork ? null : { is: 'name-apart', service: name };
 }
 
 function closedPort({ target: { port, protocol }, drop }: FailedRequest, situation: Situation): RequestEnd | null {
@@ -61,7 +61,7 @@ function closedPort({ target: { port, protocol }, drop }: FailedRequest, situati
       .map((one) => ({ ...one, service })),
   );
   const owner = mesh.find(({ published }) => published === port)?.service;
-  if (owner) return situation.runningOf(owner) > 0 ? null : { is: 'no-task', service: owner.name };
+  if (owner) return situation.runningCount(owner) > 0 ? null : { is: 'no-task', service: owner.name };
   const holds = ({ ports }: EndpointView): boolean =>
     ports.some(({ published, mode }) => published === port && mode === 'host');
   const holders = network?.endpoints.filter(holds) ?? [];

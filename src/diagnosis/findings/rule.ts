@@ -18,11 +18,11 @@ export interface Rule<Code extends FindingCode> {
    * - `nothing`: it runs even while that swarm cannot be read.
    */
   needs: 'nothing' | 'api' | 'simulator';
-  find(situation: Situation, found: Found): Report<Code>[];
+  find(situation: Situation, found: FindingSet): RuleReport<Code>[];
 }
 
 /** A finding as its rule returns it. `figures` is the data from which `words.ts` builds the text. */
-export interface Report<Code extends FindingCode = FindingCode> {
+export interface RuleReport<Code extends FindingCode = FindingCode> {
   severity: Severity;
   subject: Subject;
   /** Distinguishes several findings with the same code and subject. */
@@ -32,76 +32,79 @@ export interface Report<Code extends FindingCode = FindingCode> {
   /** Set if `since` is not when the state that the text describes began. */
   isUndated?: boolean;
   /** Possible causes, in order of preference. The first that precedes this finding is taken. */
-  causes?: readonly (Entry | EventRef | null | undefined)[];
+  causes?: readonly (FindingEntry | EventRef | null | undefined)[];
   /** The event that "Why?" opens. The default is the event of `since`. */
   event?: EventId;
   figures: FindingFigures[Code];
 }
 
 /** A finding whose start and cause have been resolved. This is the internal form of `Finding`. */
-export type Entry<Code extends FindingCode = FindingCode> = {
-  [One in Code]: Pick<Report<One>, 'severity' | 'subject' | 'figures' | 'isUndated'> & {
+export type FindingEntry<Code extends FindingCode = FindingCode> = {
+  [One in Code]: Pick<RuleReport<One>, 'severity' | 'subject' | 'figures' | 'isUndated'> & {
     id: string;
     code: One;
     traits: Traits;
     since: EventRef;
-    cause: Entry | EventRef | null;
+    cause: FindingEntry | EventRef | null;
     /** The beginning of its chain of causes. */
     origin: EventRef;
     event: EventId;
   };
 }[Code];
 
-export const isEntry = (cause: Entry | EventRef | null | undefined): cause is Entry =>
+export const isFindingEntry = (cause: FindingEntry | EventRef | null | undefined): cause is FindingEntry =>
   Boolean(cause && 'code' in cause);
 
 /** The findings of the rules that have run so far, indexed by subject. */
-export class Found {
-  readonly all: Entry[] = [];
-  readonly #bySubject = new Map<string, Entry[]>();
+export class FindingSet {
+  readonly all: FindingEntry[] = [];
+  readonly #bySubject = new Map<string, FindingEntry[]>();
 
-  add(entry: Entry): void {
+  add(entry: FindingEntry): void {
     this.all.push(entry);
     const known = this.#bySubject.get(entry.subject.id);
     if (known) known.push(entry);
     else this.#bySubject.set(entry.subject.id, [entry]);
   }
 
-  about(subjectId: string | null | undefined): readonly Entry[] {
+  about(subjectId: string | null | undefined): readonly FindingEntry[] {
     return (subjectId !== null && subjectId !== undefined && this.#bySubject.get(subjectId)) || [];
   }
 
   /** Returns the subject's finding with the first of these codes that it has. */
-  get<Code extends FindingCode>(subjectId: string | null | undefined, ...codes: Code[]): Entry<Code> | undefined {
-    const own = this.about(subjectId);
+  get<Code extends FindingCode>(
+    subjectId: string | null | undefined,
+    ...codes: Code[]
+  ): FindingEntry<Code> | undefined {
+    const entries = this.about(subjectId);
     for (const code of codes) {
-      const entry = own.find((one) => one.code === code);
-      if (entry) return entry as Entry<Code>;
+      const entry = entries.find((one) => one.code === code);
+      if (entry) return entry as FindingEntry<Code>;
     }
     return undefined;
   }
 
-  withCode<Code extends FindingCode>(code: Code): Entry<Code>[] {
-    return this.all.filter((entry) => entry.code === code) as Entry<Code>[];
+  withCode<Code extends FindingCode>(code: Code): FindingEntry<Code>[] {
+    return this.all.filter((entry) => entry.code === code) as FindingEntry<Code>[];
   }
 
   /** Returns the finding that says why a node takes no part in the swarm. */
-  absenceOf(nodeId: string | null | undefined): Entry | undefined {
+  absenceOf(nodeId: string | null | undefined): FindingEntry | undefined {
     return this.get(nodeId, 'node-left', 'node-down', 'node-silent', 'node-rejoining');
   }
 
   /** Returns the finding that says why a slot of the service stays empty. */
-  obstacleOf(serviceId: string): Entry | undefined {
+  obstacleOf(serviceId: string): FindingEntry | undefined {
     return this.about(serviceId).find(({ traits: { failure } }) => failure !== null && failure !== 'service');
   }
 
   /** The finding that says why the swarm has no working leader. */
-  get standstill(): Entry | undefined {
-    return this.get(CLUSTER.id, 'quorum-lost', 'no-manager', 'no-leader');
+  get leaderOutage(): FindingEntry | undefined {
+    return this.get(CLUSTER_SUBJECT.id, 'quorum-lost', 'no-manager', 'no-leader');
   }
 }
 
-export const CLUSTER: Subject = { kind: 'cluster', id: '', name: '' };
+export const CLUSTER_SUBJECT: Subject = { kind: 'cluster', id: '', name: '' };
 
 export const serviceSubject = ({ id, name }: ServiceView): Subject => ({ kind: 'service', id, name });
 
@@ -112,7 +115,7 @@ export const machineSubject = ({ nodeId, name }: MachineView): Subject => nodeSu
 /** Builds a rule that calls `check` for each service. It returns null if there is nothing to report. */
 export function serviceRule<Code extends FindingCode>(
   needs: Rule<Code>['needs'],
-  check: (service: ServiceView, situation: Situation, found: Found) => Omit<Report<Code>, 'subject'> | null,
+  check: (service: ServiceView, situation: Situation, found: FindingSet) => Omit<RuleReport<Code>, 'subject'> | null,
 ): Rule<Code> {
   return {
     needs,
@@ -125,7 +128,7 @@ export function serviceRule<Code extends FindingCode>(
 }
 
 /** `fault` is the key in `MachineRecord.faults` of the event that began it. The severity defaults to `problem`. */
-type FaultReport<Code extends FindingCode> = Pick<Report<Code>, 'key' | 'figures'> & {
+type FaultReport<Code extends FindingCode> = Pick<RuleReport<Code>, 'key' | 'figures'> & {
   fault: string;
   severity?: Severity;
 };
@@ -147,4 +150,5 @@ export function faultRule<Code extends FindingCode>(
 }
 
 /** Returns true for a silent node without a known outage, which may be heard again through another manager. */
-export const isUnheard = (entry: Entry): boolean => entry.code === 'node-silent' && entry.figures.outage === null;
+export const isMerelySilent = (entry: FindingEntry): boolean =>
+  entry.code === 'node-silent' && entry.figures.outage === null;

@@ -29,7 +29,7 @@ export const HARMS = ['requested', 'worked-around', 'latent', 'update', 'tasks',
  * - `by-cause`: the words of its cause are shown in place of its own.
  * - `for-cause`: its words are shown in place of its cause's.
  */
-export type Told =
+export type CaptionRole =
   | 'as-answer'
   | 'as-symptom'
   | 'as-cause'
@@ -44,23 +44,23 @@ export type Told =
 /** How the rest of the program treats the findings of one code. */
 export interface Traits {
   /** One event marks its start. Otherwise its start is estimated from a part of the problem, and can be far off. */
-  isDated: boolean;
+  hasExactStart: boolean;
   harm: (typeof HARMS)[number];
   /** It comes and goes with each attempt. It affects the ranking only after a while, to keep the caption steady. */
-  isFleeting: boolean;
+  isTransient: boolean;
   /** Its role in the caption, which may depend on the finding's data. */
-  told: Told | ((finding: Finding, findings: readonly Finding[]) => Told);
+  captionRole: CaptionRole | ((finding: Finding, findings: readonly Finding[]) => CaptionRole);
   /** Returns true if it is more informative than this story, and replaces it in the caption. */
   outranksStory(finding: Finding, story: StoryView): boolean;
   /** Returns true if the caption should show another of the findings instead. */
-  yields(finding: Finding, findings: readonly Finding[]): boolean;
+  defersToOther(finding: Finding, findings: readonly Finding[]): boolean;
   /** Its mark on the timeline, even while Swarm is handling it. With null, only a `problem` is marked. */
   outage: OutageKind | null;
   /**
    * The part of the cluster whose change it describes. Lessons, the failure test and the Why tab filter by it. `node`
    * is a node's entry in the swarm, and `absence` keeps a node from being heard.
    */
-  aspect: 'node' | 'absence' | 'availability' | 'firewall' | 'hardware' | 'link' | 'replicas' | null;
+  category: 'node' | 'absence' | 'availability' | 'firewall' | 'hardware' | 'link' | 'replicas' | null;
   /**
    * How its service fails. The first three keep a slot empty.
    * - `waiting`: the task cannot begin.
@@ -75,22 +75,22 @@ export interface Traits {
    */
   shortage: { order: number; isDeadEnd: boolean } | null;
   /** It makes a request wait for its timeout. */
-  silencesRequests: boolean;
+  causesTimeouts: boolean;
 }
 
 /** The traits in which a code differs from `DEFAULT_TRAITS`. A folder without a `traits.ts` differs in none. */
-export type OwnTraits = Partial<Traits>;
+export type TraitOverrides = Partial<Traits>;
 
 export const DEFAULT_TRAITS: Traits = {
-  isDated: false,
+  hasExactStart: false,
   harm: 'latent',
-  isFleeting: false,
-  told: 'beside-recap',
+  isTransient: false,
+  captionRole: 'beside-recap',
   outranksStory: () => false,
-  yields: () => false,
+  defersToOther: () => false,
   outage: null,
-  aspect: null,
+  category: null,
   failure: null,
   shortage: null,
-  silencesRequests: false,
+  causesTimeouts: false,
 };

@@ -10,18 +10,18 @@ import { isAnswered } from './commands.ts';
 import { addressOf } from './names.ts';
 import { type Route, routeOf } from './route.ts';
 
-export type Draft = Omit<RequestStep, 'exchange' | 'explainsTunnel' | 'startMs' | 'endMs'>;
+export type DraftStep = Omit<RequestStep, 'exchange' | 'explainsTunnel' | 'startMs' | 'endMs'>;
 
 type TimedHop = Hop & Instant;
 type Way = RequestStep['way'];
 
 /** Returns all steps. `snapshot` is from the exchange's time, and names the tasks that a packet never reached. */
-export function exchangeSteps(exchange: Exchange, snapshot: Snapshot): Draft[] {
+export function exchangeSteps(exchange: Exchange, snapshot: Snapshot): DraftStep[] {
   const hops: readonly TimedHop[] = exchange.flow.hops;
   const attempts = attemptsOf(hops.filter(({ way }) => way === 'out'));
   const out = exchange.reused
     ? [onOpenConnection(exchange, attempts.flat())]
-    : attempts.map((own) => attemptSteps(exchange, own, snapshot));
+    : attempts.map((stepHops) => attemptSteps(exchange, stepHops, snapshot));
   const last = out.at(-1)!;
   if (exchange.kind === 'lookup' || last.at(-1)?.kind === 'drop') return out.flat();
   const back = returnStep(
@@ -43,14 +43,14 @@ function attemptsOf(hops: readonly TimedHop[]): TimedHop[][] {
   return attempts;
 }
 
-function draft(
+function draftStep(
   kind: StepKind,
   sender: Place,
   way: Way,
   hops: readonly TimedHop[],
   when: Instant,
-  more: Partial<Draft>,
-): Draft {
+  overrides: Partial<DraftStep>,
+): DraftStep {
   const addressed = hops.filter(({ before }) => addressOf(before.src) !== '');
   return {
     kind,
@@ -64,11 +64,11 @@ function draft(
     tunnel: tunnelIn(hops),
     addresses: addressed[0] ? { before: addressed[0].before, after: addressed.at(-1)!.after } : null,
     hops,
-    ...more,
+    ...overrides,
   };
 }
 
-function tunnelIn(hops: readonly Hop[]): Draft['tunnel'] {
+function tunnelIn(hops: readonly Hop[]): DraftStep['tunnel'] {
   for (const { ruleCode, encapsulation } of hops) {
     const rule = ruleCode.code === 'conntrack' ? ruleCode.rule : ruleCode;
     if (rule.code === 'tunnel' && encapsulation) return { ...encapsulation, from: rule.from, to: rule.to };
@@ -85,39 +85,48 @@ function finalDrop(hops: readonly TimedHop[]): TimedHop | undefined {
   );
 }
 
-function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: Snapshot): Draft[] {
+function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: Snapshot): DraftStep[] {
   const { caller, flow, began } = exchange;
   const route = routeOf(snapshot, { ...flow, state: 'out', hops });
   const { via, entry, delivery } = route;
   const receiver = (delivery && exchange.server) ?? receiverOf(route, snapshot);
   const ingress = via === 'mesh' ? (snapshot.network?.overlays.find((one) => one.ingress)?.name ?? null) : null;
   const network = ingress ?? hops.find((hop) => hop.room !== 'resolver' && hop.network)?.network ?? null;
-  const steps: Draft[] = [];
-  let [place, told] = [caller, 0];
-  const tellUpTo = (index: number, kind: StepKind, to: Place | null, more: Partial<Draft>): void => {
-    const own = hops.slice(told, index + 1);
-    steps.push(draft(kind, caller, to ? [place, to] : [place], own, own.at(-1) ?? steps.at(-1) ?? began, more));
-    [place, told] = [to ?? place, index + 1];
+  const steps: DraftStep[] = [];
+  let [position, nextHop] = [caller, 0];
+  const addStepUpTo = (index: number, kind: StepKind, to: Place | null, overrides: Partial<DraftStep>): void => {
+    const stepHops = hops.slice(nextHop, index + 1);
+    steps.push(
+      draftStep(
+        kind,
+        caller,
+        to ? [position, to] : [position],
+        stepHops,
+        stepHops.at(-1) ?? steps.at(-1) ?? began,
+        overrides,
+      ),
+    );
+    [position, nextHop] = [to ?? position, index + 1];
   };
   const passed = (room: Hop['room']): number => hops.findIndex((hop) => hop.room === room && hop.result === 'passed');
 
-  if (hops[0]?.answer) tellUpTo(0, 'lookup', null, { network: hops[0].network ?? null });
-  if (exchange.kind === 'lookup' && told > 0) return steps;
+  if (hops[0]?.answer) addStepUpTo(0, 'lookup', null, { network: hops[0].network ?? null });
+  if (exchange.kind === 'lookup' && nextHop > 0) return steps;
   const port: Place | null = entry === null ? null : { is: 'port', machine: entry, port: flow.target.port };
-  if (passed('nat') >= 0 && port) tellUpTo(passed('nat'), 'enter', port, {});
+  if (passed('nat') >= 0 && port) addStepUpTo(passed('nat'), 'enter', port, {});
   const balancing = Math.max(passed('ipvs'), passed('snat'));
   if (balancing >= 0)
-    tellUpTo(balancing, 'balance', { is: 'balancer', machine: hops[balancing]!.machine }, { receiver, network });
+    addStepUpTo(balancing, 'balance', { is: 'balancer', machine: hops[balancing]!.machine }, { receiver, network });
   if (delivery) {
-    tellUpTo(hops.length - 1, 'send', receiver, { receiver, network });
+    addStepUpTo(hops.length - 1, 'send', receiver, { receiver, network });
     return steps;
   }
   const drop = finalDrop(hops);
   const end = drop ?? hops.at(-1);
   const isLost = end?.room === 'wire';
-  const goal = via === 'port' && flow.target.protocol !== 'icmp' ? port : receiver;
-  const to = end ? placeOfDrop(end, goal, place) : null;
-  tellUpTo(drop ? hops.indexOf(drop) : hops.length - 1, 'drop', to, {
+  const destination = via === 'port' && flow.target.protocol !== 'icmp' ? port : receiver;
+  const to = end ? placeOfDrop(end, destination, position) : null;
+  addStepUpTo(drop ? hops.indexOf(drop) : hops.length - 1, 'drop', to, {
     receiver,
     network,
     isLost: isLost && to !== null,
@@ -126,15 +135,15 @@ function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: S
 }
 
 /** Returns where a packet was dropped, or was going when a wire lost it. Null if it has not left `from`. */
-function placeOfDrop({ room, machine, ruleCode }: Hop, goal: Place | null, from: Place): Place | null {
+function placeOfDrop({ room, machine, ruleCode }: Hop, destination: Place | null, from: Place): Place | null {
   if (room === 'resolver' || room === 'client') return null;
   if (room === 'ipvs') return { is: 'balancer', machine };
   if (room === 'wire')
-    return goal ?? ('to' in ruleCode && ruleCode.to ? { is: 'node', machine: ruleCode.to } : { is: 'internet' });
+    return destination ?? ('to' in ruleCode && ruleCode.to ? { is: 'node', machine: ruleCode.to } : { is: 'internet' });
   if (machine === '') return { is: 'internet' };
   const hasLeftNode = !('machine' in from) || from.machine !== machine;
-  if (hasLeftNode) return goal ?? { is: 'node', machine };
-  return room === 'task' || room === 'app' || goal?.is === 'port' ? goal : null;
+  if (hasLeftNode) return destination ?? { is: 'node', machine };
+  return room === 'task' || room === 'app' || destination?.is === 'port' ? destination : null;
 }
 
 function receiverOf({ task, via, entry, attempt, delivery }: Route, { tasks }: Snapshot): Place | null {
@@ -155,21 +164,21 @@ function receiverOf({ task, via, entry, attempt, delivery }: Route, { tasks }: S
   return via === 'port' && entry !== null ? { is: 'node', machine: entry } : null;
 }
 
-function onOpenConnection(exchange: Exchange, hops: readonly TimedHop[]): Draft[] {
+function onOpenConnection(exchange: Exchange, hops: readonly TimedHop[]): DraftStep[] {
   const { kind, caller, server, reused, delivered, began, flow } = exchange;
   const entry = hops.find(({ room }) => room === 'nat');
   const ports: Place[] = entry ? [{ is: 'port', machine: entry.machine, port: flow.target.port }] : [];
   const way: Way = [caller, ...ports, ...(server ? [server] : [])];
-  const more = { receiver: server, network: reused!.network };
+  const overrides = { receiver: server, network: reused!.network };
   if (delivered || kind !== 'request') {
     const addresses = { before: reused!.sent, after: reused!.received };
-    return [draft('send', caller, way, hops, delivered ?? began, { ...more, addresses })];
+    return [draftStep('send', caller, way, hops, delivered ?? began, { ...overrides, addresses })];
   }
   const drop = finalDrop(hops);
-  const own = drop ? hops.slice(0, hops.indexOf(drop) + 1) : hops;
+  const stepHops = drop ? hops.slice(0, hops.indexOf(drop) + 1) : hops;
   return [
-    draft('drop', caller, way, own, drop ?? exchange.ended ?? hops.at(-1) ?? began, {
-      ...more,
+    draftStep('drop', caller, way, stepHops, drop ?? exchange.ended ?? hops.at(-1) ?? began, {
+      ...overrides,
       isLost: way.length > 1,
     }),
   ];
@@ -178,23 +187,30 @@ function onOpenConnection(exchange: Exchange, hops: readonly TimedHop[]): Draft[
 const swapped = ({ protocol, src, dst }: PacketHeader): PacketHeader => ({ protocol, src: dst, dst: src });
 
 /** Returns the step of the answer, which takes the request's path in reverse. */
-function returnStep(exchange: Exchange, out: readonly Draft[], hops: readonly TimedHop[]): Draft {
+function returnStep(exchange: Exchange, out: readonly DraftStep[], hops: readonly TimedHop[]): DraftStep {
   const { kind, caller, ended, reused, began } = exchange;
   const arrival = out.at(-1)!;
   const [sender = caller, ...rest] = [caller, ...out.flatMap(({ way }) => way.slice(1))].reverse();
-  const more: Partial<Draft> = {
+  const overrides: Partial<DraftStep> = {
     receiver: caller,
     network: arrival.network,
     ...(reused && { addresses: { before: swapped(reused.received), after: swapped(reused.sent) } }),
   };
   if (ended && isAnswered(exchange))
-    return draft(kind === 'handover' || kind === 'poll' ? kind : 'reply', sender, [sender, ...rest], hops, ended, more);
+    return draftStep(
+      kind === 'handover' || kind === 'poll' ? kind : 'reply',
+      sender,
+      [sender, ...rest],
+      hops,
+      ended,
+      overrides,
+    );
   const drop = finalDrop(hops);
   if (drop) {
     const way: Way = drop.encapsulation ? [sender, ...rest.slice(0, 1)] : [sender, ...rest];
-    return draft('drop', sender, way, hops.slice(0, hops.indexOf(drop) + 1), drop, { ...more, isLost: true });
+    return draftStep('drop', sender, way, hops.slice(0, hops.indexOf(drop) + 1), drop, { ...overrides, isLost: true });
   }
   // The question stays with a server that does not answer.
   const when = ended ?? { at: exchange.flow.endedAt ?? began.at, order: Number.MAX_SAFE_INTEGER };
-  return draft('drop', caller, [sender], [], when, { receiver: sender, network: arrival.network });
+  return draftStep('drop', caller, [sender], [], when, { receiver: sender, network: arrival.network });
 }

@@ -5,65 +5,67 @@
 import type { Exchange, RequestStep, StepKind } from '../../protocol/request-story.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { failsHandshake, isAnswered, isRejected, isWrite } from './commands.ts';
-import { type Draft, exchangeSteps } from './exchange-steps.ts';
+import { type DraftStep, exchangeSteps } from './exchange-steps.ts';
 
 /** Milliseconds on screen for each kind of step. Calls shrink down to `briefest` to keep the total within `story`. */
-const MS = { explained: 3200, call: 2400, briefest: 1200, drop: 5000, recap: 1500, story: 42_000 } as const;
+const STEP_MS = { explained: 3200, call: 2400, briefest: 1200, drop: 5000, recap: 1500, story: 42_000 } as const;
 
-type Told = Draft & { exchange: number };
+type ShownStep = DraftStep & { exchange: number };
 
 /** `snapshots` has one for the time of each exchange. */
 export function requestSteps(exchanges: readonly Exchange[], snapshots: readonly Snapshot[]): RequestStep[] {
   const explained = new Set<StepKind>();
-  const own = exchanges.flatMap((exchange, index) =>
-    belongs(exchange, exchanges) ? { exchange, index, drafts: exchangeSteps(exchange, snapshots[index]!) } : [],
+  const relevant = exchanges.flatMap((exchange, index) =>
+    belongsToRequest(exchange, exchanges)
+      ? { exchange, index, drafts: exchangeSteps(exchange, snapshots[index]!) }
+      : [],
   );
   // Of parallel calls, the first to arrive explains the lookup, so that its own call comes next.
-  own.sort((a, b) => arrivalOf(a.drafts) - arrivalOf(b.drafts));
-  const told = own.flatMap(({ exchange, index, drafts }): Told[] => {
+  relevant.sort((a, b) => arrivalOf(a.drafts) - arrivalOf(b.drafts));
+  const shown = relevant.flatMap(({ exchange, index, drafts }): ShownStep[] => {
     const hasFailure = drafts.some(({ kind }) => kind === 'drop');
-    const isWorthTelling = ({ kind }: Draft): boolean => {
+    const isWorthShowing = ({ kind }: DraftStep): boolean => {
       if (index === 0) return true;
       if (kind === 'reply') return isRejected(exchange);
       return !isMechanism(kind) || !explained.has(kind) || (kind === 'balance' && hasFailure);
     };
-    const kept = folded(drafts, isWorthTelling);
+    const kept = mergeHiddenSteps(drafts, isWorthShowing);
     for (const { kind } of kept) explained.add(kind);
     return kept.map((step) => ({ ...step, exchange: index }));
   });
-  told.sort((a, b) => a.order - b.order || b.exchange - a.exchange);
-  return timed([...told, recapAfter(told.at(-1)!, exchanges[0]!)]);
+  shown.sort((a, b) => a.order - b.order || b.exchange - a.exchange);
+  return withTimings([...shown, recapAfter(shown.at(-1)!, exchanges[0]!)]);
 }
 
 const isMechanism = (kind: StepKind): boolean => kind === 'enter' || kind === 'lookup' || kind === 'balance';
 
-const arrivalOf = (drafts: readonly Draft[]): number => drafts.find(({ kind }) => !isMechanism(kind))?.order ?? 0;
+const arrivalOf = (drafts: readonly DraftStep[]): number => drafts.find(({ kind }) => !isMechanism(kind))?.order ?? 0;
 
 /**
  * Returns true if an exchange is part of the followed request. A real server makes no calls after a failed handshake,
  * and a poll's new answer counts only if the request has written to that server.
  */
-function belongs(exchange: Exchange, all: readonly Exchange[]): boolean {
+function belongsToRequest(exchange: Exchange, all: readonly Exchange[]): boolean {
   const { kind, cause, server, began } = exchange;
-  if (cause !== null && (failsHandshake(all[cause]!) || !belongs(all[cause]!, all))) return false;
+  if (cause !== null && (failsHandshake(all[cause]!) || !belongsToRequest(all[cause]!, all))) return false;
   const hasWritten = (one: Exchange): boolean =>
     one.server?.ref === server?.ref && one.began.order < began.order && isWrite(one) && !isRejected(one);
   return kind !== 'poll' || (isAnswered(exchange) && all.some(hasWritten));
 }
 
 /** Merges each step that is not shown into the next one. */
-function folded(drafts: readonly Draft[], isTold: (step: Draft) => boolean): Draft[] {
-  const kept: Draft[] = [];
-  let untold: Draft | null = null;
-  for (const own of drafts) {
-    const step: Draft = untold ? joined(untold, own) : own;
-    untold = isTold(own) ? null : step;
-    if (!untold) kept.push(step);
+function mergeHiddenSteps(drafts: readonly DraftStep[], isShown: (step: DraftStep) => boolean): DraftStep[] {
+  const kept: DraftStep[] = [];
+  let hidden: DraftStep | null = null;
+  for (const relevant of drafts) {
+    const step: DraftStep = hidden ? mergeSteps(hidden, relevant) : relevant;
+    hidden = isShown(relevant) ? null : step;
+    if (!hidden) kept.push(step);
   }
   return kept;
 }
 
-function joined(first: Draft, second: Draft): Draft {
+function mergeSteps(first: DraftStep, second: DraftStep): DraftStep {
   const addresses = first.addresses && second.addresses && { ...second.addresses, before: first.addresses.before };
   return {
     ...second,
@@ -73,7 +75,7 @@ function joined(first: Draft, second: Draft): Draft {
   };
 }
 
-const recapAfter = ({ at, order }: Told, { caller, server }: Exchange): Told => ({
+const recapAfter = ({ at, order }: ShownStep, { caller, server }: Exchange): ShownStep => ({
   kind: 'recap',
   exchange: 0,
   at,
@@ -88,14 +90,17 @@ const recapAfter = ({ at, order }: Told, { caller, server }: Exchange): Told => 
   hops: [],
 });
 
-function timed(steps: readonly Told[]): RequestStep[] {
+function withTimings(steps: readonly ShownStep[]): RequestStep[] {
   const firstTunnel = steps.find(({ kind, tunnel }) => kind === 'send' && tunnel);
   const fixed = steps.map((step): number | null => {
-    if (step.kind === 'drop' || step.kind === 'recap') return MS[step.kind];
-    return isMechanism(step.kind) || step === firstTunnel ? MS.explained : null;
+    if (step.kind === 'drop' || step.kind === 'recap') return STEP_MS[step.kind];
+    return isMechanism(step.kind) || step === firstTunnel ? STEP_MS.explained : null;
   });
-  const left = MS.story - fixed.reduce((sum: number, ms) => sum + (ms ?? 0), 0);
-  const callMs = Math.max(MS.briefest, Math.min(MS.call, Math.floor(left / fixed.filter((ms) => ms === null).length)));
+  const left = STEP_MS.story - fixed.reduce((sum: number, ms) => sum + (ms ?? 0), 0);
+  const callMs = Math.max(
+    STEP_MS.briefest,
+    Math.min(STEP_MS.call, Math.floor(left / fixed.filter((ms) => ms === null).length)),
+  );
   let [endMs, at] = [0, 0];
   return steps.map((step, index) => {
     const startMs = endMs;

@@ -138,9 +138,9 @@ function viaOf(snapshot: Snapshot, flow: FlowView, attempt: readonly Hop[]): Via
 
 function entryOf(snapshot: Snapshot, { origin }: FlowView, attempt: readonly Hop[], via: Via): string | null {
   if (via === 'none') return null;
-  const own = origin.kind === 'outside' ? null : origin.machine;
-  if (via === 'vip' || via === 'direct') return own;
-  return machineAt(snapshot, addressOf(attempt[0]?.after.dst ?? '')) ?? own;
+  const originMachine = origin.kind === 'outside' ? null : origin.machine;
+  if (via === 'vip' || via === 'direct') return originMachine;
+  return machineAt(snapshot, addressOf(attempt[0]?.after.dst ?? '')) ?? originMachine;
 }
 
 function taskOf(snapshot: Snapshot, attempt: readonly Hop[], balancing?: Hop, tunnel?: Hop): RouteTask | null {

@@ -7,17 +7,17 @@ import { type Reachability, votesInFlight } from '../../protocol/reachability.ts
 import type { MachineView } from '../../protocol/snapshot.ts';
 import type { Election, StepDown } from '../../protocol/story.ts';
 import { type EventRef, isAfter, SECOND, toSeconds } from '../facts/history/event-ref.ts';
-import { type Campaign, type Leadership, MOST_CAMPAIGNS } from '../facts/history/raft-history.ts';
-import { decidingStranger, knows } from '../facts/situation/known-members.ts';
+import { type Campaign, type Leadership, MAX_CAMPAIGNS } from '../facts/history/raft-history.ts';
+import { blockingOutdatedManager, listsAsMember } from '../facts/situation/known-members.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { type Moving, PATIENCE, timed } from './telling.ts';
+import { type InProgress, STALLED_AFTER, timedPacing } from './detected-story.ts';
 
 /** A manager syncs its disk before it asks or votes. A longer silence means that the round is over. */
 const VOTE_GAP = 0.004 * SECOND;
 /** From the deciding vote until the new leader's dispatcher has marked the nodes Unknown. */
-const TAKEOVER = 0.005 * SECOND;
+const TAKEOVER_TIME = 0.005 * SECOND;
 /** Agents find a new leader within about this time, and the heartbeat of one that has not is overdue. */
-export const REGISTRATION = 6 * SECOND;
+export const REGISTRATION_TIME = 6 * SECOND;
 
 /** Returns true until the winner of an election is out of office. The election after that belongs to another story. */
 export function isLatestElection(won: Leadership | undefined, { history }: Situation): boolean {
@@ -25,23 +25,23 @@ export function isLatestElection(won: Leadership | undefined, { history }: Situa
 }
 
 /** Returns the voting step of the election that began after `since`, or null between its rounds and after it. */
-export function voting(since: EventRef, situation: Situation): Moving | null {
+export function votingStep(since: EventRef, situation: Situation): InProgress | null {
   const { now, reach, snapshot, history } = situation;
   const won = history.raft.leaderships.at(-1);
   const winner =
     won && won.id > since.id && !won.ended ? reach.group.find(({ name }) => name === won.leader) : undefined;
-  if (won && winner && (now < won.at + TAKEOVER || (reach.leader === null && winner.raft?.role === 'leader')))
+  if (won && winner && (now < won.at + TAKEOVER_TIME || (reach.leader === null && winner.raft?.role === 'leader')))
     return {
       step: 'election',
       cause: won.id,
       phase: { is: 'majority', leader: won.leader, term: won.term, votes: won.votes, total: won.members },
-      pacing: { ...timed(`majority ${won.id}`, won.at, won.at + TAKEOVER, 2300), isVote: true },
+      pacing: { ...timedPacing(`majority ${won.id}`, won.at, won.at + TAKEOVER_TIME, 2300), isVote: true },
     };
   // After this time the waits between rounds are no longer shown, so the rounds alone would only flash up.
-  const round = now - since.at > PATIENCE ? null : roundOf(since, situation);
+  const round = now - since.at > STALLED_AFTER ? null : roundOf(since, situation);
   if (!round) return null;
-  const isMoving = votesInFlight(snapshot, reach).some(({ term }) => term === round.campaign.term);
-  if (now >= round.campaign.lastVoteAt + VOTE_GAP && !isMoving) return null;
+  const hasVotesInFlight = votesInFlight(snapshot, reach).some(({ term }) => term === round.campaign.term);
+  if (now >= round.campaign.lastVoteAt + VOTE_GAP && !hasVotesInFlight) return null;
   const { campaign, candidates, votes } = round;
   return {
     step: 'election',
@@ -60,16 +60,22 @@ export function voting(since: EventRef, situation: Situation): Moving | null {
 }
 
 /** Returns the step that waits for the next election timeout. `from` is when the previous phase ended. */
-export function waiting(since: EventRef, from: Micros, situation: Situation): Moving | null {
+export function timerStep(since: EventRef, from: Micros, situation: Situation): InProgress | null {
   const { reach, now } = situation;
   const timeout = nextTimeout(reach);
-  if (reach.leader !== null || !reach.hasQuorum || !timeout || now - since.at > PATIENCE || decidingStranger(reach))
+  if (
+    reach.leader !== null ||
+    !reach.hasQuorum ||
+    !timeout ||
+    now - since.at > STALLED_AFTER ||
+    blockingOutdatedManager(reach)
+  )
     return null;
   const round = roundOf(since, situation);
   const began = Math.min(now, Math.max(from, round?.campaign.lastVoteAt ?? 0));
   const seconds = toSeconds(timeout.at - began);
   const cause = (round?.campaign ?? since).id;
-  const pacing = { ...timed(`timers ${cause}`, began, timeout.at, 3300), isWait: true };
+  const pacing = { ...timedPacing(`timers ${cause}`, began, timeout.at, 3300), isWait: true };
   const missLeader = reach.group.every(({ raft }) => raft?.leader);
   if (!round)
     return { step: 'timers', cause, phase: { is: 'timers', first: timeout.node, seconds, missLeader }, pacing };
@@ -87,14 +93,21 @@ export function waiting(since: EventRef, from: Micros, situation: Situation): Mo
 }
 
 /** `rival` is the campaign whose term has unseated the leader. */
-export function steppedDown(leader: string, rival: Campaign | undefined, reason?: StepDown | null): Moving['phase'] {
+export function steppedDownPhase(
+  leader: string,
+  rival: Campaign | undefined,
+  reason?: StepDown | null,
+): InProgress['phase'] {
   const by = rival && { node: rival.candidate, term: rival.term, ...(rival.isForced && { isForced: true as const }) };
   return { is: 'stepped-down', leader, by: by ?? null, ...(reason && { reason }) };
 }
 
 /** Returns the step for a new leader's first seconds, in which the nodes register with it. */
-export function takingOver(won: Leadership | undefined, { now, reach, history, snapshot }: Situation): Moving | null {
-  if (!won || won.ended || reach.leader !== won.leader || now >= won.at + REGISTRATION) return null;
+export function takeoverStep(
+  won: Leadership | undefined,
+  { now, reach, history, snapshot }: Situation,
+): InProgress | null {
+  if (!won || won.ended || reach.leader !== won.leader || now >= won.at + REGISTRATION_TIME) return null;
   const { markedUnknown } = history.nodes;
   const isOver = isAfter(markedUnknown, won) && snapshot.nodes.every(({ state }) => state !== 'unknown');
   return {
@@ -106,7 +119,7 @@ export function takingOver(won: Leadership | undefined, { now, reach, history, s
       ...(won.forced && reach.total === 1 && { isForced: true }),
       ...(isOver && { isOver }),
     },
-    pacing: { ...timed(`unknown ${won.id}`, won.at, won.at + REGISTRATION, 4000), isWait: true },
+    pacing: { ...timedPacing(`unknown ${won.id}`, won.at, won.at + REGISTRATION_TIME, 4000), isWait: true },
   };
 }
 
@@ -118,7 +131,7 @@ export function electionOf(won: Leadership, since: EventRef, { history, reach }:
   // Each term before the oldest campaign that is remembered was a round too.
   const [first, lastTerm] = [campaigns[0], history.raft.before(since)?.term];
   const forgotten =
-    first && lastTerm && campaigns.length >= MOST_CAMPAIGNS && counts(first) ? first.term - lastTerm - 1 : 0;
+    first && lastTerm && campaigns.length >= MAX_CAMPAIGNS && counts(first) ? first.term - lastTerm - 1 : 0;
   const rounds = new Set(campaigns.filter(counts).map(({ term }) => term)).size + forgotten;
   return { leader: won.leader, term: won.term, rounds: Math.max(1, rounds), seconds: toSeconds(won.at - since.at) };
 }
@@ -140,7 +153,7 @@ interface Round {
 
 /** The newest round among the managers that can reach each other, if it began after `since` and has no winner. */
 function roundOf(since: EventRef, { reach, history }: Situation): Round | null {
-  if (reach.leader !== null || !reach.hasQuorum || decidingStranger(reach)) return null;
+  if (reach.leader !== null || !reach.hasQuorum || blockingOutdatedManager(reach)) return null;
   const standing = reach.group.filter(({ raft }) => raft?.role === 'candidate');
   const term = Math.max(...standing.map(({ raft }) => raft?.term ?? 0));
   const candidates = standing.filter(({ raft }) => raft?.term === term);
@@ -157,23 +170,25 @@ function roundOf(since: EventRef, { reach, history }: Situation): Round | null {
 /** Returns the managers whose answers could still make a candidate win. The vote is split only if there are none. */
 function awaitedVoters(candidates: readonly MachineView[], { reach: { group, needed }, history }: Situation): string[] {
   for (const candidate of candidates) {
-    const own = candidate.raft;
-    if (!own) continue;
-    const open = group.filter((voter) => {
+    const candidateRaft = candidate.raft;
+    if (!candidateRaft) continue;
+    const undecided = group.filter((voter) => {
       const { name, raft } = voter;
-      const hasVotedOtherwise = raft?.term === own.term && raft.votedFor !== null && raft.votedFor !== candidate.name;
-      const hasVotedForIt = raft?.term === own.term && raft.votedFor === candidate.name;
+      const hasVotedOtherwise =
+        raft?.term === candidateRaft.term && raft.votedFor !== null && raft.votedFor !== candidate.name;
+      const hasVotedForIt = raft?.term === candidateRaft.term && raft.votedFor === candidate.name;
       return (
-        raft?.raftId !== own.raftId &&
-        (hasVotedForIt || knows(voter, candidate)) &&
-        knows(candidate, voter) &&
+        raft?.raftId !== candidateRaft.raftId &&
+        (hasVotedForIt || listsAsMember(voter, candidate)) &&
+        listsAsMember(candidate, voter) &&
         !history.links.cutSince(name, candidate.name) &&
         !hasVotedOtherwise &&
-        !own.votesGranted.includes(name) &&
-        !own.votesRejected.includes(name)
+        !candidateRaft.votesGranted.includes(name) &&
+        !candidateRaft.votesRejected.includes(name)
       );
     });
-    if (Math.max(1, own.votesGranted.length) + open.length >= needed) return open.map(({ name }) => name);
+    if (Math.max(1, candidateRaft.votesGranted.length) + undecided.length >= needed)
+      return undecided.map(({ name }) => name);
   }
   return [];
 }

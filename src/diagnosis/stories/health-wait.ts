@@ -3,21 +3,27 @@
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { namesOf, reachedAt, sorted } from './slot-progress.ts';
-import { type Moving, scheduling } from './telling.ts';
+import { type InProgress, schedulingPacing } from './detected-story.ts';
+import { reachedAt, sortTasks, taskNameFields } from './slot-progress.ts';
 
 /** Returns null unless the health check is all that these tasks wait for. */
-export function healthWait(starting: TaskView[], step: StoryStep, key: number, situation: Situation): Moving | null {
+export function healthCheckStep(
+  starting: TaskView[],
+  step: StoryStep,
+  key: number,
+  situation: Situation,
+): InProgress | null {
   const [first] = starting;
-  if (!first || !starting.every((task) => situation.awaitsCheck(task) || situation.hasPassedCheck(task))) return null;
-  const waiting = starting.filter(situation.awaitsCheck);
+  if (!first || !starting.every((task) => situation.awaitsHealthCheck(task) || situation.hasPassedCheck(task)))
+    return null;
+  const waiting = starting.filter(situation.awaitsHealthCheck);
   const hasPassed = waiting.length === 0;
-  const tasks = namesOf(sorted(hasPassed ? starting : waiting));
+  const tasks = taskNameFields(sortTasks(hasPassed ? starting : waiting));
   return {
     step,
     cause: first.lastEvent,
     since: reachedAt('assigned', starting, situation),
     phase: { is: 'checking', ...tasks, ...(hasPassed && { hasPassed }) },
-    pacing: scheduling(`checking ${key}`, 3500, 3.5, true),
+    pacing: schedulingPacing(`checking ${key}`, 3500, 3.5, true),
   };
 }

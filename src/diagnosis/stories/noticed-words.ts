@@ -8,7 +8,7 @@ import { itemNoun, visitSubject } from '../words/visits.ts';
 import { duration } from '../words/wording.ts';
 
 /** Returns an empty string until the verdict is settled. */
-export function verdictText(noticed: Noticed | undefined): string {
+export function visitorImpactText(noticed: Noticed | undefined): string {
   switch (noticed?.is) {
     case 'nothing':
       return t`Visitors saw no errors.`;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { noticedIn } from './noticed.ts';
-import { verdictText } from './noticed-words.ts';
+import { visitorImpactOf } from './noticed.ts';
+import { visitorImpactText } from './noticed-words.ts';
 
 const trouble = (kind, from, to, count = 1) => ({
   ...{ application: 'a', subject: 'web', kind, count },
@@ -15,5 +15,5 @@ test.each([
   ['The visitors’ missing data is back.', trouble('lost', 1, 9)],
 ])('a story from 10 s to 20 s ends with “%s”', (text, one) => {
   const applications = [{ id: 'a', isPlain: true, visits: [{ name: 'web', state: 'works' }], tallies: [] }];
-  expect(verdictText(noticedIn({ since: 0, applications, troubles: [one] }, 10e6, 20e6, 40e6))).toBe(text);
+  expect(visitorImpactText(visitorImpactOf({ since: 0, applications, troubles: [one] }, 10e6, 20e6, 40e6))).toBe(text);
 });

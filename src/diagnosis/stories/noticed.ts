@@ -8,35 +8,40 @@ import type { VisitedApplication, VisitorsView, VisitorTrouble, VisitState } fro
 import { SECOND } from '../facts/history/event-ref.ts';
 
 /** The visitors need this long after the tasks run to see what has become of their data. */
-const LEARNING = 15 * SECOND;
+const NOTICED_WITHIN = 15 * SECOND;
 /** A fault also hits the requests that were sent just before it. */
-const UNDER_WAY = SECOND / 10;
+const IN_FLIGHT_FOR = SECOND / 10;
 
 /** Returns what is wrong for the visitors now, without a word on its cause. */
-const presentTrouble = (visitors: VisitorsView): Noticed | null =>
-  acuteTrouble(visitors, null) ?? shortfall(visitors, 'lost', 'still-lost');
+const currentProblem = (visitors: VisitorsView): Noticed | null =>
+  acuteProblem(visitors, null) ?? shortfall(visitors, 'lost', 'still-lost');
 
-export function noticedIn(visitors: VisitorsView, startedAt: Micros, endedAt: Micros, now: Micros): Noticed | null {
+export function visitorImpactOf(
+  visitors: VisitorsView,
+  startedAt: Micros,
+  endedAt: Micros,
+  now: Micros,
+): Noticed | null {
   const { applications, since = now } = visitors;
   if (applications.length === 0) return null;
   // Visitors who came later cannot say how the story went.
-  if (since > startedAt + SECOND) return presentTrouble(visitors);
-  const troubles = visitors.troubles.filter((one) => one.endedAt === null || one.endedAt > startedAt);
-  const older = troubles.filter(({ from }) => from < startedAt - UNDER_WAY);
-  const acute = acuteTrouble(visitors, lossSince(startedAt, visitors, older));
+  if (since > startedAt + SECOND) return currentProblem(visitors);
+  const problems = visitors.troubles.filter((one) => one.endedAt === null || one.endedAt > startedAt);
+  const older = problems.filter(({ from }) => from < startedAt - IN_FLIGHT_FOR);
+  const acute = acuteProblem(visitors, lossSince(startedAt, visitors, older));
   if (acute) return acute;
 
-  const has = (kind: VisitorTrouble['kind']): boolean => troubles.some((one) => one.kind === kind);
+  const has = (kind: VisitorTrouble['kind']): boolean => problems.some((one) => one.kind === kind);
   const stillLost = shortfall(visitors, 'lost', 'still-lost');
   if (!stillLost && (has('lost') || has('missing'))) return { is: 'came-back' };
-  const failures = troubles.filter(({ kind }) => kind === 'failed');
-  const own = failures.filter((one) => !older.includes(one));
+  const failures = problems.filter(({ kind }) => kind === 'failed');
+  const newFailures = failures.filter((one) => !older.includes(one));
   // Of an outage that began earlier, this story's share is unknown.
   const endsOutage = failures.some((one) => older.includes(one) && one.worsenedAt >= startedAt);
-  if (own.length > 0 && !endsOutage) return pastFailure(own, applications);
+  if (newFailures.length > 0 && !endsOutage) return pastFailure(newFailures, applications);
   if (stillLost) return stillLost;
   if (has('uncounted')) return { is: 'caught-up' };
-  const isSettled = now - endedAt >= LEARNING;
+  const isSettled = now - endedAt >= NOTICED_WITHIN;
   if (failures.length === 0) return { is: isSettled ? 'nothing' : 'nothing-yet' };
   const isChecked = ({ id, tallies }: VisitedApplication): boolean =>
     tallies.length > 0 && failures.some(({ application }) => application === id);
@@ -45,7 +50,7 @@ export function noticedIn(visitors: VisitorsView, startedAt: Micros, endedAt: Mi
 
 const isFailing = ({ state }: { state: VisitState }): boolean => state === 'fails' || state === 'unreliable';
 
-function acuteTrouble(visitors: VisitorsView, newLoss: Noticed | null): Noticed | null {
+function acuteProblem(visitors: VisitorsView, newLoss: Noticed | null): Noticed | null {
   const visits = visitors.applications.flatMap(({ visits, isPlain }) => visits.map((one) => ({ ...one, isPlain })));
   const has = (state: VisitState): boolean => visits.some((one) => one.state === state);
   const first = visits.find(isFailing);
@@ -79,10 +84,10 @@ function shortfall(
 /** If the application was in trouble already, the story may only have revealed the loss, or added to it. */
 function lossSince(
   startedAt: Micros,
-  { applications, troubles }: VisitorsView,
+  { applications, troubles: problems }: VisitorsView,
   older: readonly VisitorTrouble[],
 ): Noticed | null {
-  const loss = troubles.findLast((one) => one.kind === 'lost' && one.endedAt === null && one.worsenedAt >= startedAt);
+  const loss = problems.findLast((one) => one.kind === 'lost' && one.endedAt === null && one.worsenedAt >= startedAt);
   const hit = applications.find(({ id }) => id === loss?.application);
   const tally = hit?.tallies.find(({ items }) => items === loss?.subject);
   if (!hit || !tally) return null;

@@ -3,22 +3,22 @@ import { plural, t } from '@lingui/core/macro';
 import type { Placement } from '../../protocol/story.ts';
 import { isNumbered } from '../../protocol/task-slot.ts';
 import { onNode } from '../words/names.ts';
-import { type CaptionText, listed, say } from '../words/wording.ts';
+import { type CaptionText, captionLines, joinNames } from '../words/wording.ts';
 import { type Phase, startText } from './shared-words.ts';
 
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 
 export function placementText(phase: Omit<Phase<'rescheduling'>, 'is'>): CaptionText {
   const { placements, placed = placements, isPartial, awaitsStop, isDelayed } = phase;
   const named = namingText(placed);
   const lead = named ?? countingText(placed);
-  if (isPartial) return say(lead, t`Only some of the new tasks find a node, and the others stay Pending.`);
-  if (named || placed.length > MOST_NAMED)
-    return say(lead, awaitsStop ? t`New tasks wait for the old ones to stop.` : startText(isDelayed));
-  const list = (some: readonly Placement[]): string => listed(some.map(({ task, node }) => onNode(task, node)));
+  if (isPartial) return captionLines(lead, t`Only some of the new tasks find a node, and the others stay Pending.`);
+  if (named || placed.length > MAX_NAMED)
+    return captionLines(lead, awaitsStop ? t`New tasks wait for the old ones to stop.` : startText(isDelayed));
+  const list = (some: readonly Placement[]): string => joinNames(some.map(({ task, node }) => onNode(task, node)));
   const tasks = list(awaitsStop || isDelayed ? placements : placed);
-  if (awaitsStop) return say(lead, t`New tasks wait for the old ones to stop: ${tasks}.`);
-  return say(lead, isDelayed ? t`New tasks wait for the restart delay: ${tasks}.` : t`They are ${tasks}.`);
+  if (awaitsStop) return captionLines(lead, t`New tasks wait for the old ones to stop: ${tasks}.`);
+  return captionLines(lead, isDelayed ? t`New tasks wait for the restart delay: ${tasks}.` : t`They are ${tasks}.`);
 }
 
 const distinct = (names: readonly string[]): string[] => [...new Set(names)];
@@ -29,13 +29,13 @@ const nodesOf = (placed: readonly Placement[]): string[] =>
 /** Returns null if the names do not fit a headline. */
 function namingText(placed: readonly Placement[]): string | null {
   const [names, hosts] = [distinct(placed.map(({ task }) => task)), nodesOf(placed)];
-  const [tasks, nodes] = [listed(names), listed(hosts)];
+  const [tasks, nodes] = [joinNames(names), joinNames(hosts)];
   // The orchestrator gives a global task its node, and the scheduler only confirms it.
   if (names.length === 1 && !isNumbered(tasks))
-    return hosts.length > MOST_NAMED
+    return hosts.length > MAX_NAMED
       ? plural(hosts.length, { one: `Swarm places ${tasks} on # node.`, other: `Swarm places ${tasks} on # nodes.` })
       : t`Swarm places ${tasks} on ${nodes}.`;
-  if (hosts.length === 1 && placed.length <= MOST_NAMED) return t`The scheduler places ${tasks} on ${nodes}.`;
+  if (hosts.length === 1 && placed.length <= MAX_NAMED) return t`The scheduler places ${tasks} on ${nodes}.`;
   if (placed.length !== 2) return null;
   const [first, second] = placed.map(({ task, node }) => onNode(task, node)) as [string, string];
   return t`The scheduler places ${first}, ${second}.`;
@@ -43,7 +43,7 @@ function namingText(placed: readonly Placement[]): string | null {
 
 function countingText(placed: readonly Placement[]): string {
   const hosts = nodesOf(placed);
-  const nodes = hosts.length > 2 ? plural(hosts.length, { one: '# node', other: '# nodes' }) : listed(hosts);
+  const nodes = hosts.length > 2 ? plural(hosts.length, { one: '# node', other: '# nodes' }) : joinNames(hosts);
   return plural(placed.length, {
     one: `The scheduler places # task on ${nodes}.`,
     other: `The scheduler places # tasks on ${nodes}.`,

@@ -3,8 +3,8 @@
 import { isAfter, SECOND } from '../facts/history/event-ref.ts';
 import type { ServiceRecord } from '../facts/history/service-history.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import type { Found } from '../findings/rule.ts';
-import { PATIENCE } from './telling.ts';
+import type { FindingSet } from '../findings/rule.ts';
+import { STALLED_AFTER } from './detected-story.ts';
 
 /** The updater reacts within this time, if there is a task to replace. A watched (real) swarm is read less often. */
 export const UPDATES_WITHIN = SECOND;
@@ -14,14 +14,15 @@ export const SEEN_WITHIN = 4 * SECOND;
 export function recentServices({ history, now }: Situation): ServiceRecord[] {
   return [...history.services.services.values()].filter(
     ({ lastEvent, changed, removed }) =>
-      !isAfter(removed, changed) && (now - lastEvent.at < PATIENCE || !isAfter(history.lastInput, lastEvent)),
+      !isAfter(removed, changed) && (now - lastEvent.at < STALLED_AFTER || !isAfter(history.lastInput, lastEvent)),
   );
 }
 
-export const isStalled = ({ lastEvent }: ServiceRecord, { now }: Situation): boolean => now - lastEvent.at >= PATIENCE;
+export const isStalled = ({ lastEvent }: ServiceRecord, { now }: Situation): boolean =>
+  now - lastEvent.at >= STALLED_AFTER;
 
 /** Returns true if the service lacks tasks or keeps losing them. It is then not called deployed, scaled or updated. */
-export function hasTrouble(serviceId: string, found: Found): boolean {
+export function hasTaskProblem(serviceId: string, found: FindingSet): boolean {
   return found
     .about(serviceId)
     .some(({ code, severity }) =>

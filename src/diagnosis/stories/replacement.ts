@@ -6,10 +6,18 @@ import { type EventRef, isAfter, SECOND } from '../facts/history/event-ref.ts';
 import type { TaskRecord } from '../facts/history/task-record.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { isJob } from '../facts/situation/slot-failures.ts';
-import type { Found } from '../findings/rule.ts';
-import { healthWait } from './health-wait.ts';
-import { filledAt, isDelayed, placedOf, reachedAt, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
-import { type Moving, scheduling } from './telling.ts';
+import type { FindingSet } from '../findings/rule.ts';
+import { type InProgress, schedulingPacing } from './detected-story.ts';
+import { healthCheckStep } from './health-wait.ts';
+import {
+  filledAt,
+  isDelayed,
+  placementFields,
+  reachedAt,
+  type SlotProgress,
+  slotProgress,
+  sortTasks,
+} from './slot-progress.ts';
 
 export interface Replacement extends SlotProgress {
   /** The tasks of replicated services that the nodes had. */
@@ -31,11 +39,11 @@ export function replacementOf(
   since: EventRef,
   until: EventRef | null,
   situation: Situation,
-  found: Found,
+  found: FindingSet,
 ): Replacement {
   const from = since.at - (situation.isWatched ? REPORTED_WITHIN : 0);
-  const own = nodeIds
-    .flatMap((id) => situation.history.services.on(id))
+  const affected = nodeIds
+    .flatMap((id) => situation.history.services.tasksOn(id))
     .filter(({ serviceId, created, stopped, ended, failure }) => {
       const service = situation.serviceWithId(serviceId);
       // A task whose failure the leader never heard of is replaced because of its node.
@@ -49,16 +57,16 @@ export function replacementOf(
   const hasSlot = ({ slot }: TaskRecord): boolean => !slot.at(-1)?.stopped?.isRemoved;
   const replaced = [
     ...new Map(
-      own
+      affected
         .filter(isReplicated)
         .filter(hasSlot)
         .map((record) => [record.slot, record]),
     ).values(),
   ].sort((a, b) => a.serviceId.localeCompare(b.serviceId) || a.slotNumber - b.slotNumber);
   const count = (mode: string): number =>
-    own.filter(({ serviceId }) => situation.serviceWithId(serviceId)?.mode === mode).length;
+    affected.filter(({ serviceId }) => situation.serviceWithId(serviceId)?.mode === mode).length;
   return {
-    ...slotProgress(replaced, new Set(own), situation, found),
+    ...slotProgress(replaced, new Set(affected), situation, found),
     replaced,
     globalTasks: count('global'),
     jobTasks: count('replicated-job') + count('global-job'),
@@ -73,22 +81,27 @@ function isBeingUpdated(record: TaskRecord, since: EventRef): boolean {
 }
 
 /** Returns true if these tasks all had to wait for a node and another slot is blocked, so the story stays stuck. */
-export const staysStuck = (moving: readonly TaskView[], { obstacle }: Replacement, situation: Situation): boolean =>
-  obstacle !== undefined && moving.every((task) => situation.recordOf(task)?.unfit);
+export const staysStuck = (tasks: readonly TaskView[], { obstacle }: Replacement, situation: Situation): boolean =>
+  obstacle !== undefined && tasks.every((task) => situation.taskRecordOf(task)?.unfit);
 
 /** Returns when the tasks that were given up at `since` had all been replaced once. */
 export const replacedAt = ({ replaced }: Replacement, since: EventRef): Micros =>
   filledAt(replaced, new Set(replaced), since);
 
 /** Returns the step in which the replacement tasks start, or null if none is starting. */
-export function rescheduling(tasks: Replacement, step: StoryStep, key: number, situation: Situation): Moving | null {
+export function reschedulingStep(
+  tasks: Replacement,
+  step: StoryStep,
+  key: number,
+  situation: Situation,
+): InProgress | null {
   const { starting, obstacle } = tasks;
-  const [first] = sorted(starting);
+  const [first] = sortTasks(starting);
   if (!first || staysStuck(starting, tasks, situation)) return null;
   // A health check can take minutes, during which a task that is stuck matters more.
-  const checking = healthWait(starting, step, key, situation);
+  const checking = healthCheckStep(starting, step, key, situation);
   if (checking) return obstacle ? null : checking;
-  const awaitsDelay = starting.some(situation.awaitsDelay);
+  const awaitsDelay = starting.some(situation.awaitsRestartDelay);
   const wait = { isDelayed: awaitsDelay, ...(isDelayed(starting) && !awaitsDelay && { awaitsStop: true as const }) };
   const rejoined = starting.find(({ machine, nodeId }) =>
     tasks.replaced.some((old) => old.node === machine && old.nodeId !== nodeId),
@@ -97,7 +110,7 @@ export function rescheduling(tasks: Replacement, step: StoryStep, key: number, s
     step,
     cause: first.lastEvent,
     since: reachedAt('assigned', starting, situation),
-    phase: { is: 'rescheduling', ...placedOf(tasks), ...wait, ...(rejoined && { rejoined }) },
-    pacing: scheduling(`rescheduling ${key}`, 3200, 5.4, true),
+    phase: { is: 'rescheduling', ...placementFields(tasks), ...wait, ...(rejoined && { rejoined }) },
+    pacing: schedulingPacing(`rescheduling ${key}`, 3200, 5.4, true),
   };
 }

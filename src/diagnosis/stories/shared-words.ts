@@ -5,14 +5,14 @@ import { groupBy } from '../../lib/group-by.ts';
 import type { StoryOutcome, StoryPhase, TaskHosts } from '../../protocol/story.ts';
 import { isNumbered } from '../../protocol/task-slot.ts';
 import { taskName } from '../words/names.ts';
-import { type CaptionText, listOf } from '../words/wording.ts';
+import { type CaptionText, shortList } from '../words/wording.ts';
 
 export type Phase<Name extends StoryPhase['is']> = StoryPhase & { is: Name };
 export type Outcome<Name extends StoryOutcome['is']> = Extract<StoryOutcome, { is: Name }>;
 
-export type PhaseWords = { [Name in StoryPhase['is']]: (phase: Phase<Name>) => CaptionText };
+export type PhaseTextBuilders = { [Name in StoryPhase['is']]: (phase: Phase<Name>) => CaptionText };
 
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 
 /**
  * Lists tasks in a sentence. Those of a global service have no slot numbers, so they are named by their `hosts`, or
@@ -23,18 +23,18 @@ export function taskList(
   isFirst = false,
 ): string {
   const groups = [...groupBy([...tasks.entries()], ([, task]) => task)];
-  const names = groups.map(([service, own]) => {
+  const names = groups.map(([service, entries]) => {
     if (isNumbered(service)) return service;
-    const [count, nodes] = [own.length, own.flatMap(([index]) => hosts[index] || [])];
+    const [count, nodes] = [entries.length, entries.flatMap(([index]) => hosts[index] || [])];
     // One list within another would be hard to read.
-    if (nodes.length === count && count <= (groups.length > 1 ? 1 : MOST_NAMED))
-      return taskName(service, listOf(nodes));
+    if (nodes.length === count && count <= (groups.length > 1 ? 1 : MAX_NAMED))
+      return taskName(service, shortList(nodes));
     if (count > 1) return t`${count} tasks of ${service}`;
     return isFirst ? taskName(service, null) : t`a task of ${service}`;
   });
-  return listOf(
+  return shortList(
     names,
-    groups.map(([name, own]) => (isNumbered(name) ? 1 : own.length)),
+    groups.map(([name, entries]) => (isNumbered(name) ? 1 : entries.length)),
   );
 }
 

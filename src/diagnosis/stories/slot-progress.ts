@@ -12,9 +12,9 @@ import type { TaskRecord } from '../facts/history/task-record.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { SETTLES_WITHIN } from '../facts/situation/slot-failures.ts';
 import { byName, hasEnded, isWanted, placementOf } from '../facts/situation/task-index.ts';
-import { type Entry, type Found, isUnheard } from '../findings/rule.ts';
-import { lackOfNode } from '../findings/unallocated/rule.ts';
-import { PATIENCE } from './telling.ts';
+import { type FindingEntry, type FindingSet, isMerelySilent } from '../findings/rule.ts';
+import { missingNodeAddress } from '../findings/unallocated/rule.ts';
+import { STALLED_AFTER } from './detected-story.ts';
 
 export interface SlotProgress {
   /** The number of slots whose task the orchestrator has yet to create. */
@@ -27,7 +27,7 @@ export interface SlotProgress {
   /** When the last of them began to run. */
   lastStart: EventRef | null;
   /** The problem that keeps a slot empty. */
-  obstacle: Entry | undefined;
+  obstacle: FindingEntry | undefined;
   /** Another story has taken over a slot: its new task has ended, or is on a node that has failed. */
   isInterrupted: boolean;
   /** A task had to wait for a node, or for its node to rejoin. Its story then ranks below others in progress. */
@@ -39,7 +39,7 @@ export function slotProgress(
   records: readonly TaskRecord[],
   replaced: ReadonlySet<TaskRecord>,
   situation: Situation,
-  found: Found,
+  found: FindingSet,
 ): SlotProgress {
   const progress: SlotProgress = {
     unfilled: 0,
@@ -57,7 +57,7 @@ export function slotProgress(
     const task = record && situation.tasks.get(record.id);
     if (!record || record.stopped?.isRemoved) continue;
     const successors = slot.slice(slot.indexOf(first)).filter((one) => !replaced.has(one));
-    const obstacle = isOvertaken(successors) ? undefined : obstacleTo(record, task, situation, found);
+    const obstacle = wasFilledMeanwhile(successors) ? undefined : obstacleTo(record, task, situation, found);
     progress.wasStuck ||= successors.some((one) => one.unfit || hasAwaitedItsNode(one, situation));
     if (obstacle) progress.obstacle ??= obstacle;
     else if (
@@ -71,7 +71,7 @@ export function slotProgress(
       !isWanted(task) ||
       hasEnded(task) ||
       situation.hasFailedCheck(task) ||
-      hasFailed(found.absenceOf(task.nodeId))
+      isKnownOutage(found.absenceOf(task.nodeId))
     )
       progress.isInterrupted = true;
     else if (task.state === 'running') {
@@ -89,7 +89,8 @@ function isSpare({ serviceId, running }: TaskRecord, situation: Situation): bool
 }
 
 /** Returns true for a node with a known outage. One that is merely silent may be heard again at any time. */
-export const hasFailed = (absence: Entry | undefined): boolean => absence !== undefined && !isUnheard(absence);
+export const isKnownOutage = (absence: FindingEntry | undefined): boolean =>
+  absence !== undefined && !isMerelySilent(absence);
 
 /** Returns true if the task's node rejoined the swarm while the task was waiting to start there. */
 export function hasAwaitedItsNode({ created, running, stopped, nodeId }: TaskRecord, { returned }: Situation): boolean {
@@ -99,7 +100,7 @@ export function hasAwaitedItsNode({ created, running, stopped, nodeId }: TaskRec
 }
 
 /** Returns true if the slot was filled for a while, so that its present problem belongs to another story. */
-function isOvertaken(tasks: readonly TaskRecord[]): boolean {
+function wasFilledMeanwhile(tasks: readonly TaskRecord[]): boolean {
   return tasks.some(
     ({ running, failure, stopped }) => running && (failure ? failure.lifetime >= SETTLES_WITHIN : stopped),
   );
@@ -115,7 +116,7 @@ function hasNewSpec(tasks: readonly TaskRecord[], { history }: Situation): boole
 /** Returns true if another story covers the slot's failed task, unless it failed at once and a later one runs. */
 function isHandedOver(tasks: readonly TaskRecord[], current: TaskView | undefined): boolean {
   const last = tasks.at(-1);
-  if (last?.failure || isOvertaken(tasks)) return true;
+  if (last?.failure || wasFilledMeanwhile(tasks)) return true;
   return tasks.some((one) => (one.failure ? current?.state !== 'running' : one.running && one !== last));
 }
 
@@ -123,8 +124,8 @@ function obstacleTo(
   record: TaskRecord,
   task: TaskView | undefined,
   situation: Situation,
-  found: Found,
-): Entry | undefined {
+  found: FindingSet,
+): FindingEntry | undefined {
   const { serviceId, slot, left, failure } = record;
   if (found.about(serviceId).length === 0) return undefined;
   // The history is ahead of the store until the decision is committed.
@@ -132,10 +133,11 @@ function obstacleTo(
     return found.get(serviceId, 'not-restarted', 'service-finished') ?? failing();
   if (task?.state === 'pending' && task.err) return found.get(serviceId, 'unschedulable') ?? failing();
   const unallocated = found.get(serviceId, 'unallocated');
-  const lacksAddress = task && (task.state === 'new' ? !unallocated?.figures.isOfNode : lackOfNode(task, situation));
+  const lacksAddress =
+    task && (task.state === 'new' ? !unallocated?.figures.isOfNode : missingNodeAddress(task, situation));
   return (lacksAddress ? unallocated : undefined) ?? failing();
 
-  function failing(): Entry | undefined {
+  function failing(): FindingEntry | undefined {
     const service = situation.serviceWithId(serviceId);
     if (!service || !situation.failuresOf(service).some((one) => one.record.slot === slot)) return undefined;
     const entry = repeatedFailureOf(serviceId, found);
@@ -149,14 +151,14 @@ function obstacleTo(
  */
 export function filledAt(records: readonly TaskRecord[], replaced: ReadonlySet<TaskRecord>, since: EventRef): Micros {
   const filled = records.map((first) => {
-    const own = first.slot.slice(first.slot.indexOf(first));
-    const ends = own.flatMap((one) => [
+    const laterTasks = first.slot.slice(first.slot.indexOf(first));
+    const ends = laterTasks.flatMap((one) => [
       replaced.has(one) ? null : one.running,
       one.left,
       // No other node takes over the slot of a global service.
       one.stopped?.isRemoved || (one.slotNumber === 0 && !replaced.has(one)) ? one.stopped : null,
     ]);
-    return Math.min(earliest(ends)?.at ?? Number.POSITIVE_INFINITY, since.at + PATIENCE);
+    return Math.min(earliest(ends)?.at ?? Number.POSITIVE_INFINITY, since.at + STALLED_AFTER);
   });
   return Math.max(since.at, ...filled);
 }
@@ -167,14 +169,14 @@ export function reachedAt(
   tasks: readonly TaskView[],
   situation: Situation,
 ): Micros | undefined {
-  const records = tasks.flatMap((task) => situation.recordOf(task) ?? []);
+  const records = tasks.flatMap((task) => situation.taskRecordOf(task) ?? []);
   return latest(records.map((record) => record[milestone] ?? record.created))?.at;
 }
 
-export const repeatedFailureOf = (serviceId: string | null, found: Found): Entry | undefined =>
+export const repeatedFailureOf = (serviceId: string | null, found: FindingSet): FindingEntry | undefined =>
   found.about(serviceId).find(({ traits }) => traits.failure === 'repeating');
 
-export const sorted = (...lists: readonly TaskView[][]): TaskView[] => lists.flat().sort(byName);
+export const sortTasks = (...lists: readonly TaskView[][]): TaskView[] => lists.flat().sort(byName);
 
 export const NOTHING_REPLACED: ReadonlySet<TaskRecord> = new Set();
 
@@ -187,10 +189,10 @@ export function nameOfRecord({ serviceId, slotNumber }: TaskRecord, situation: S
   return slotNumber > 0 ? `${service}.${slotNumber}` : service;
 }
 
-export const placementsOf = (tasks: TaskView[]): Placement[] => sorted(tasks).map(placementOf);
+export const placementsOf = (tasks: TaskView[]): Placement[] => sortTasks(tasks).map(placementOf);
 
 /** Converts a finding to the `problem` of a story's outcome. */
-export function problemOf(entry: Entry | undefined): TaskProblem | null {
+export function problemOf(entry: FindingEntry | undefined): TaskProblem | null {
   switch (entry?.code) {
     case 'unschedulable':
       return { reason: entry.code, task: entry.figures.task, count: entry.figures.count, error: entry.figures.error };
@@ -207,7 +209,7 @@ export function problemOf(entry: Entry | undefined): TaskProblem | null {
   }
 }
 
-export const placedOf = ({
+export const placementFields = ({
   starting,
   started,
   obstacle,
@@ -218,7 +220,7 @@ export const placedOf = ({
 });
 
 /** Lists tasks as a phase does. */
-export const namesOf = (tasks: readonly TaskView[]): { tasks: string[]; hosts?: TaskHosts } => ({
+export const taskNameFields = (tasks: readonly TaskView[]): { tasks: string[]; hosts?: TaskHosts } => ({
   tasks: tasks.map(nameOf),
   ...(tasks.some(({ slot }) => slot === 0) && { hosts: tasks.map(({ machine }) => machine ?? '') }),
 });

@@ -6,7 +6,7 @@ import { isKind, type TraceEvent } from '../../protocol/events.ts';
 import type { StoryStep, StoryView } from '../../protocol/story.ts';
 
 type Bounds = [from: TraceEvent | undefined, to: TraceEvent | undefined];
-type Rule = (story: StoryView, events: readonly TraceEvent[]) => Bounds | false;
+type BoundsFinder = (story: StoryView, events: readonly TraceEvent[]) => Bounds | false;
 
 const isAbout =
   (kind: 'task' | 'service', other: TraceEvent | undefined) =>
@@ -29,7 +29,7 @@ function lastDown({ nodes }: StoryView, events: readonly TraceEvent[]): TraceEve
 }
 
 /** Spans from the creation to the start of the task that completed the story. */
-const lastStart: Rule = ({ phase, step, steps }, events) => {
+const lastStart: BoundsFinder = ({ phase, step, steps }, events) => {
   if (phase.is !== 'recap' || step < steps.length) return false;
   const running = events
     .filter(isKind('task.state'))
@@ -39,12 +39,12 @@ const lastStart: Rule = ({ phase, step, steps }, events) => {
 
 /** The status with which an update or a rollback began, and the next one. */
 function updateBounds(first: string, events: readonly TraceEvent[]): Bounds {
-  const own = events.filter(isKind('service.update-status')).filter(isAbout('service', events[0]));
-  const from = own.find(({ data }) => data.state === first);
-  return [from, from && own.find(({ id, data }) => id > from.id && data.state !== first)];
+  const statuses = events.filter(isKind('service.update-status')).filter(isAbout('service', events[0]));
+  const from = statuses.find(({ data }) => data.state === first);
+  return [from, from && statuses.find(({ id, data }) => id > from.id && data.state !== first)];
 }
 
-const RULES: Partial<Record<StoryStep, Rule>> = {
+const BOUNDS_BY_STEP: Partial<Record<StoryStep, BoundsFinder>> = {
   timers: (story, events) => isLoss(story) && [events[0], firstCampaign(story, events)],
   election: (story, events) => {
     const [campaign, won] = [firstCampaign(story, events), events.find(isKind('raft.leader'))];
@@ -80,10 +80,10 @@ export function stepSpan(
   step: StoryStep,
   eventWithId: (id: number) => TraceEvent | null | undefined,
 ): [from: TraceEvent, to: TraceEvent] | null {
-  const rule = RULES[step];
-  if (!rule) return null;
+  const findBounds = BOUNDS_BY_STEP[step];
+  if (!findBounds) return null;
   const events: TraceEvent[] = [];
   for (let event = eventWithId(story.trigger); event; event = eventWithId(event.id + 1)) events.push(event);
-  const [from, to] = rule(story, events) || [];
+  const [from, to] = findBounds(story, events) || [];
   return from && to && from.at < to.at ? [from, to] : null;
 }

@@ -4,7 +4,7 @@
  */
 
 import { currentOf, type StoryPhase, type StoryRecap, type StoryView } from '../../protocol/story.ts';
-import { type CaptionText, duration, say } from '../words/wording.ts';
+import { type CaptionText, captionLines, duration } from '../words/wording.ts';
 import { acceptedRecap, changeRecap } from './accepted/words.ts';
 import { drainPhases, drainRecap } from './drain/words.ts';
 import { exitPhases, exitRecap } from './exit/words.ts';
@@ -17,10 +17,10 @@ import { dissolvedRecap, memberPhases, memberRecap } from './member/words.ts';
 import { quorumPhases, quorumRecap } from './quorum/words.ts';
 import { returnPhases, returnRecap } from './return/words.ts';
 import { scalePhases, scaleRecap } from './scale/words.ts';
-import type { Phase, PhaseWords } from './shared-words.ts';
+import type { Phase, PhaseTextBuilders } from './shared-words.ts';
 import { updatePhases, updateRecap } from './update/words.ts';
 
-const PHASES: PhaseWords = {
+const PHASES: PhaseTextBuilders = {
   ...drainPhases,
   ...exitPhases,
   ...jobPhases,
@@ -36,11 +36,11 @@ const PHASES: PhaseWords = {
 /** For overlapping stories, the headline names all actions, and the second sentence has the step or the result. */
 export function describeStory(story: StoryView): CaptionText & { isJoint: boolean } {
   const { phase, parts } = currentOf(story);
-  const own = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase);
-  if (!parts) return { ...own, isJoint: false };
-  if (phase.is !== 'recap') return { ...say(headlineOf(parts, false), stepText(phase, own)), isJoint: true };
-  if (coversAll(phase.outcome, parts)) return { ...own, isJoint: true };
-  const result = phase.outcome.is === 'quorum' ? own : say('', resultText(parts));
+  const text = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase);
+  if (!parts) return { ...text, isJoint: false };
+  if (phase.is !== 'recap') return { ...captionLines(headlineOf(parts, false), stepText(phase, text)), isJoint: true };
+  if (coversAll(phase.outcome, parts)) return { ...text, isJoint: true };
+  const result = phase.outcome.is === 'quorum' ? text : captionLines('', resultText(parts));
   return { ...result, lead: headlineOf(parts, true), isJoint: true };
 }
 

@@ -1,7 +1,7 @@
 /** Ranks the kinds of surprise (unexpected side effects), and says below which caption headlines each may appear. */
 import type { Surprise } from '../../protocol/surprise.ts';
 
-interface Kind {
+interface SurpriseKind {
   /** The lowest is the most important. */
   rank: number;
   /** It describes the present. The others describe an event, which the user's next action outdates. */
@@ -23,9 +23,9 @@ const KINDS = {
   some: { rank: 5, isPresent: true, follows: 'any-recap' },
   'too-few': { rank: 6, isPresent: true, follows: 'own-recap' },
   placement: { rank: 7, isPresent: false, follows: 'own-story' },
-} as const satisfies Record<string, Kind>;
+} as const satisfies Record<string, SurpriseKind>;
 
-export function kindOf(surprise: Surprise): Kind {
+export function surpriseKindOf(surprise: Surprise): SurpriseKind {
   if (surprise.is === 'requests') return KINDS[surprise.effect];
   return KINDS[surprise.is === 'running-tasks' ? surprise.difference : surprise.is];
 }

@@ -19,7 +19,7 @@ export function surpriseText(surprise: Surprise): string {
 }
 
 /** Describes it without the cause, for use below a headline about that cause or the same service. */
-export function resultText(surprise: Surprise): string {
+export function surpriseResultText(surprise: Surprise): string {
   if (surprise.is === 'requests') return requestsResultText(surprise);
   return surprise.is === 'running-tasks' && surprise.difference === 'too-few'
     ? shortageText(surprise)

@@ -4,14 +4,14 @@
  */
 import type { Surprise } from '../../protocol/surprise.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { CLUSTER, type Found } from '../findings/rule.ts';
-import { kindOf } from './kinds.ts';
+import { CLUSTER_SUBJECT, type FindingSet } from '../findings/rule.ts';
+import { surpriseKindOf } from './kinds.ts';
 import { comparePlacement } from './placement/compare.ts';
 import { compareRequests } from './requests/compare.ts';
 import { compareRunningTasks } from './running-tasks/compare.ts';
 import { compareStoredData } from './stored-data/compare.ts';
 
-const COMPARISONS: readonly ((situation: Situation, found: Found) => Surprise[])[] = [
+const COMPARISONS: readonly ((situation: Situation, found: FindingSet) => Surprise[])[] = [
   compareRequests,
   compareRunningTasks,
   compareStoredData,
@@ -19,8 +19,10 @@ const COMPARISONS: readonly ((situation: Situation, found: Found) => Surprise[])
 ];
 
 /** Returns the most important first. */
-export function surprisesOf(situation: Situation, found: Found): Surprise[] {
+export function surprisesOf(situation: Situation, found: FindingSet): Surprise[] {
   // With two swarms, the events of one would be read against the state of the other.
-  if (situation.isWatched || found.get(CLUSTER.id, 'several-swarms', 'raft-held')) return [];
-  return COMPARISONS.flatMap((compare) => compare(situation, found)).sort((a, b) => kindOf(a).rank - kindOf(b).rank);
+  if (situation.isWatched || found.get(CLUSTER_SUBJECT.id, 'several-swarms', 'raft-held')) return [];
+  return COMPARISONS.flatMap((compare) => compare(situation, found)).sort(
+    (a, b) => surpriseKindOf(a).rank - surpriseKindOf(b).rank,
+  );
 }

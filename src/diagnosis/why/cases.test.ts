@@ -14,7 +14,7 @@ import { inspect } from '../../ui/features/inspector/subject.ts';
 import { namesOf } from '../../ui/narration/event-subjects.ts';
 import { sentenceText } from '../../ui/narration/sentences.ts';
 import { isKeyEvent } from '../facts/key-events.ts';
-import { wordsOf } from '../findings/finding-words.ts';
+import { findingTextOf } from '../findings/finding-words.ts';
 import { findingsAbout, objectsOf } from './inspected.ts';
 import { type Question, questionsOf, requestQuestion } from './questions/questions.ts';
 import { mergeChains, walkCauses, withDecision, withoutMiddle, withoutSmallSteps } from './why-chain.ts';
@@ -238,7 +238,7 @@ describe('why', () => {
     expect(ofService[0]).toMatch(/^Why are \d tasks of api still New\?$/);
     const { findings } = diagnosed(world);
     const finding = findings.find(({ subject }) => subject.id === task.serviceId)!;
-    expect(wordsOf(finding, findings).cause).toBe(cause);
+    expect(findingTextOf(finding, findings).cause).toBe(cause);
   });
 
   test('a former leader is marked Down after the longer wait of its successor', async () => {

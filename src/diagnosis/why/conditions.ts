@@ -6,7 +6,15 @@ import type { EventOf, TraceEvent } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import { latest } from '../facts/history/event-ref.ts';
 import { LinkHistory } from '../facts/history/link-history.ts';
-import { eventIn, faultOf, isTemplateOf, ownCause, type Past, pastOf, taskOf } from './own-cause.ts';
+import {
+  actualCause,
+  type EarlierEvents,
+  eventIn,
+  eventsBefore,
+  faultOf,
+  isTemplateOf,
+  taskOf,
+} from './actual-cause.ts';
 
 type Events = readonly TraceEvent[];
 type Condition = TraceEvent | undefined;
@@ -15,21 +23,21 @@ type Condition = TraceEvent | undefined;
 export function conditionsOf(event: TraceEvent, events: Events): TraceEvent[] {
   const silence = silenceBehind(event, events);
   return [event, ...(silence ? [silence] : [])]
-    .flatMap((one) => candidates(one, events))
+    .flatMap((one) => conditionCandidates(one, events))
     .filter((one) => one !== undefined);
 }
 
 /** A replacement runs this many steps after the missed heartbeat, at most. */
-const SILENCE_WITHIN = 24;
+const MAX_STEPS_TO_SILENCE = 24;
 
-function silenceBehind(effect: TraceEvent, events: Events, steps = SILENCE_WITHIN): Condition {
+function silenceBehind(effect: TraceEvent, events: Events, steps = MAX_STEPS_TO_SILENCE): Condition {
   const recorded = steps > 0 ? eventIn(events, effect.cause) : undefined;
-  const cause = recorded && ownCause(effect, recorded, events);
+  const cause = recorded && actualCause(effect, recorded, events);
   return cause && cause.kind !== 'node.silent' ? silenceBehind(cause, events, steps - 1) : cause;
 }
 
-function candidates(event: TraceEvent, events: Events): Condition[] {
-  const past = pastOf(event, events);
+function conditionCandidates(event: TraceEvent, events: Events): Condition[] {
+  const past = eventsBefore(event, events);
   const fault = eventIn(events, faultOf(event));
   switch (event.kind) {
     case 'node.silent': {
@@ -48,7 +56,7 @@ function candidates(event: TraceEvent, events: Events): Condition[] {
         ? [past.find(({ kind }) => kind === 'manager.leader.started')]
         : [];
     case 'task.state':
-      if (event.data.state === 'running') return [correctionBefore(event, past)];
+      if (event.data.state === 'running') return [specChangeBefore(event, past)];
       return event.data.state === 'rejected' ? [rejectionCondition(event, past)] : [];
     case 'swarm.locked':
       return [past.find((one) => one.kind === 'manager.unlock-key' && one.machine === event.machine && one.data.locks)];
@@ -68,11 +76,14 @@ export function lastCut(host: string, peers: readonly string[], events: Events):
   return eventIn(events, latest(peers.map((peer) => links.cutSince(host, peer)))?.id);
 }
 
-const lastFault = (host: string | null | undefined, past: Past, matches: (fault: Fault) => boolean): Condition =>
-  past.find(({ kind, data, machine }) => kind === 'input.fault' && machine === host && matches(data));
+const lastFault = (
+  host: string | null | undefined,
+  past: EarlierEvents,
+  matches: (fault: Fault) => boolean,
+): Condition => past.find(({ kind, data, machine }) => kind === 'input.fault' && machine === host && matches(data));
 
 /** Returns the `docker swarm leave` that silenced a node. A host that has joined again since is another node. */
-function departureBefore({ at, data: { hostname, waited } }: EventOf<'node.silent'>, past: Past): Condition {
+function departureBefore({ at, data: { hostname, waited } }: EventOf<'node.silent'>, past: EarlierEvents): Condition {
   const last = past.find(
     (one) =>
       one.machine === hostname && (one.kind === 'swarm.leave' || (one.kind === 'swarm.join' && one.at < at - waited)),
@@ -81,7 +92,7 @@ function departureBefore({ at, data: { hostname, waited } }: EventOf<'node.silen
 }
 
 /** Explains a refused vote by the vote for another candidate, or by a missed entry and the fault behind that. */
-function refusalConditions(vote: EventOf<'raft.vote'>, past: Past, events: Events): Condition[] {
+function refusalConditions(vote: EventOf<'raft.vote'>, past: EarlierEvents, events: Events): Condition[] {
   const { voter, term, candidate, reasonCode: refusal } = vote.data;
   if (refusal?.code === 'already-voted')
     return [
@@ -101,7 +112,7 @@ function refusalConditions(vote: EventOf<'raft.vote'>, past: Past, events: Event
 }
 
 /** Returns the spec change or the full disk for which a task was rejected, whatever caused its creation. */
-function rejectionCondition(event: EventOf<'task.state'>, past: Past): Condition {
+function rejectionCondition(event: EventOf<'task.state'>, past: EarlierEvents): Condition {
   const { err, hostname } = event.data;
   if (err.includes('no space left')) return lastFault(hostname, past, ({ kind }) => kind === 'disk-full');
   const created = past.of(taskOf(event), 'task.created');
@@ -109,7 +120,7 @@ function rejectionCondition(event: EventOf<'task.state'>, past: Past): Condition
 }
 
 /** Returns the spec change that a replacement task picked up. It gets the newest spec even without an update. */
-function correctionBefore(event: TraceEvent, past: Past): Condition {
+function specChangeBefore(event: TraceEvent, past: EarlierEvents): Condition {
   const created = past.of(taskOf(event), 'task.created');
   if (created?.kind !== 'task.created' || created.data.reasonCode?.code !== 'replaces') return undefined;
   const before = past.of(`task:${created.data.reasonCode.task}`, 'task.created');

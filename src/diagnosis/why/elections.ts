@@ -27,11 +27,11 @@ export type ElectionEvent = EventOf<'raft.election.started' | 'raft.vote' | 'raf
 /** Returns null if the start of the election has left the log. */
 export function electionOf(event: ElectionEvent, all: readonly TraceEvent[], { quorum }: Snapshot): Election | null {
   const { term } = event.data;
-  const events = ofSameSwarm(all, event);
-  const ofTerm = events
+  const events = eventsOfSameSwarm(all, event);
+  const termEvents = events
     .filter(isKind('raft.election.started', 'raft.vote', 'raft.vote.asked', 'raft.leader'))
     .filter(({ data }) => data.term === term);
-  const starts = ofTerm.filter(isKind('raft.election.started'));
+  const starts = termEvents.filter(isKind('raft.election.started'));
   const [first] = starts;
   if (!first) return null;
   const { members } = first.data;
@@ -46,9 +46,9 @@ export function electionOf(event: ElectionEvent, all: readonly TraceEvent[], { q
   // Today's members stand in for silent ones only if the group still has the size that it had.
   const current = quorum?.members.length === members ? quorum.members.map(({ machine }) => machine) : [];
   const voters = [
-    ...new Set([...current, ...ofTerm.map(({ machine = '' }) => machine), ...lost.map(({ data }) => data.to)]),
+    ...new Set([...current, ...termEvents.map(({ machine = '' }) => machine), ...lost.map(({ data }) => data.to)]),
   ];
-  const votes = ofTerm.filter(isKind('raft.vote'));
+  const votes = termEvents.filter(isKind('raft.vote'));
   const ballot = (candidate: string, voter: string): Pick<Ballot, 'answer' | 'reason'> => {
     if (voter === candidate) return { answer: 'yes', reason: t`A candidate votes for itself.` };
     const vote = votes.findLast(({ data }) => data.voter === voter && data.candidate === candidate)?.data;
@@ -63,7 +63,7 @@ export function electionOf(event: ElectionEvent, all: readonly TraceEvent[], { q
   return {
     term,
     candidates,
-    winner: ofTerm.find(isKind('raft.leader'))?.machine ?? null,
+    winner: termEvents.find(isKind('raft.leader'))?.machine ?? null,
     members,
     needed: majorityOf(members),
     ballots: candidates.flatMap((candidate) =>
@@ -73,7 +73,7 @@ export function electionOf(event: ElectionEvent, all: readonly TraceEvent[], { q
 }
 
 /** A new swarm counts its terms from the start again, so its elections must not mix with those of an earlier one. */
-function ofSameSwarm(events: readonly TraceEvent[], event: ElectionEvent): readonly TraceEvent[] {
+function eventsOfSameSwarm(events: readonly TraceEvent[], event: ElectionEvent): readonly TraceEvent[] {
   const hosts = [event.machine, event.kind === 'raft.vote' ? event.data.voter : undefined];
   const entries = events.filter(
     ({ kind, machine }) => (kind === 'swarm.init' || kind === 'swarm.join') && hosts.includes(machine),

@@ -29,8 +29,10 @@ export type Inspected =
 export function findingsAbout(inspected: Inspected, findings: readonly Finding[]): Finding[] {
   if (inspected.kind === 'swarm') return findings.filter(({ subject }) => subject.kind === 'cluster');
   const refs: ObjectRef[] = inspected.kind === 'event' ? [`event:${inspected.event.id}`] : objectsOf(inspected);
-  const own = findings.filter((finding) => refs.includes(subjectOf(finding)));
-  return inspected.kind === 'machine' ? [...own, ...findings.filter((one) => involves(one, inspected.machine))] : own;
+  const direct = findings.filter((finding) => refs.includes(subjectOf(finding)));
+  return inspected.kind === 'machine'
+    ? [...direct, ...findings.filter((one) => involves(one, inspected.machine))]
+    : direct;
 }
 
 /** Returns true for a finding about the cluster that a node's own findings would not lead to. */

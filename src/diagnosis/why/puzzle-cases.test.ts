@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { swarmOf } from '../../testing/fixtures/cli-user.ts';
-import { wordsOf } from '../findings/finding-words.ts';
+import { findingTextOf } from '../findings/finding-words.ts';
 import { findingsAbout } from './inspected.ts';
 import { questionsOf } from './questions/questions.ts';
 
@@ -34,7 +34,7 @@ describe('Why', () => {
     const { snapshot, answers } = await whyAfter(`docker service create -d --name s ${rest}`);
     const [service] = snapshot.services;
     const [first] = findingsAbout({ kind: 'service', service }, snapshot.findings);
-    const { symptom, cause, remedy } = wordsOf(first, snapshot.findings);
+    const { symptom, cause, remedy } = findingTextOf(first, snapshot.findings);
     expect([symptom, cause, remedy].join(' ')).toMatch(answer);
     expect(answers({ kind: 'service', service }, `service:${service.id}`)[0]).toMatch(
       /latest failure of s|still Pending/,

@@ -2,13 +2,13 @@
 /** Why names the cause that the engine reports, where the order of events suggests another or none. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../course/format/move.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { LessonPlayer } from '../../testing/fixtures/lesson-player.ts';
 import { readInspector } from '../../testing/fixtures/ui/inspector-reader.ts';
 
 async function play(...moves) {
   const player = await LessonPlayer.begin({ start: scenarioNamed('first-swarm') });
-  for (const move of moves) await player.play(moveOf(move));
+  for (const move of moves) await player.play(parseMove(move));
   return readInspector(player.world);
 }
 

@@ -17,23 +17,23 @@ export interface UpdatedSlot {
 }
 
 /** Returns the slots in the order in which the update reached them. */
-export function updateOf(own: readonly TraceEvent[]): UpdatedSlot[] {
-  const start = own.findLast(isKind('service.update.started', 'service.update.rolled-back'));
+export function updateOf(serviceEvents: readonly TraceEvent[]): UpdatedSlot[] {
+  const start = serviceEvents.findLast(isKind('service.update.started', 'service.update.rolled-back'));
   if (!start) return [];
   const slots = new Map<string, UpdatedSlot>();
-  for (const event of own) {
+  for (const event of serviceEvents) {
     const { id, at, kind, data } = event;
     if (id < start.id) continue;
     const task = objectId(event, 'task') ?? '';
-    const known = slots.get(task);
+    const slot = slots.get(task);
     if (kind === 'task.created' && (data.reasonCode?.code === 'update' || data.reasonCode?.code === 'rollback'))
       slots.set(task, { task, slot: data.slot, created: at, running: null, machine: '', state: 'new' });
-    else if (kind === 'task.desired' && known && (data.to === 'shutdown' || data.to === 'remove'))
-      known.isUnwanted = true;
-    else if (kind === 'task.state' && known) {
-      known.state = data.state;
-      known.machine = data.hostname ?? known.machine;
-      if (data.state === 'running') known.running ??= at;
+    else if (kind === 'task.desired' && slot && (data.to === 'shutdown' || data.to === 'remove'))
+      slot.isUnwanted = true;
+    else if (kind === 'task.state' && slot) {
+      slot.state = data.state;
+      slot.machine = data.hostname ?? slot.machine;
+      if (data.state === 'running') slot.running ??= at;
     }
   }
   return [...slots.values()];

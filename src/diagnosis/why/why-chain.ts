@@ -1,10 +1,10 @@
 /** Builds the chain of causes that the Why tab shows, from an event back to a command, a fault or the beginning. */
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
+import { actualCause } from './actual-cause.ts';
 import { conditionsOf } from './conditions.ts';
-import { ownCause } from './own-cause.ts';
 
 /** The longest chain. Each round of a crash loop adds about ten events. */
-const LONGEST_WALK = 1000;
+const MAX_CHAIN_LENGTH = 1000;
 
 /** Returns the chain that ends in `last`, oldest first. `find` returns null for an event that has left the `log`. */
 export async function walkCauses(
@@ -13,11 +13,11 @@ export async function walkCauses(
   log: readonly TraceEvent[] = [],
 ): Promise<TraceEvent[]> {
   const chain = [last];
-  for (let effect = last; effect.cause > 0 && chain.length < LONGEST_WALK; ) {
+  for (let effect = last; effect.cause > 0 && chain.length < MAX_CHAIN_LENGTH; ) {
     const recorded = await find(effect.cause);
     // A cause precedes its effect; anything else would be a cycle.
     const cause =
-      recorded && recorded.id < effect.id && (ownCause(effect, recorded, log) ?? conditionsOf(effect, log)[0]);
+      recorded && recorded.id < effect.id && (actualCause(effect, recorded, log) ?? conditionsOf(effect, log)[0]);
     if (!cause) break;
     chain.push(cause);
     effect = cause;
@@ -44,14 +44,14 @@ export function withoutMiddle(chain: readonly TraceEvent[], kept: ReadonlySet<Ev
 }
 
 /** Adds the scheduler's decision to a chain that has the task's creation, even if something else started the task. */
-export function withDecision(chain: readonly TraceEvent[], own: readonly TraceEvent[]): TraceEvent[] {
-  const decision = own.findLast(({ kind }) => kind === 'scheduler.decision');
-  const begins = chain.some(({ id, kind }) => kind === 'task.created' && own.some((event) => event.id === id));
+export function withDecision(chain: readonly TraceEvent[], taskEvents: readonly TraceEvent[]): TraceEvent[] {
+  const decision = taskEvents.findLast(({ kind }) => kind === 'scheduler.decision');
+  const begins = chain.some(({ id, kind }) => kind === 'task.created' && taskEvents.some((event) => event.id === id));
   return mergeChains([chain, decision && begins ? [decision] : []]);
 }
 
 /** Merges chains in order of time, with each event once. */
 export function mergeChains(chains: readonly (readonly TraceEvent[])[]): TraceEvent[] {
-  const known = new Map(chains.flat().map((event) => [event.id, event]));
-  return [...known.values()].sort((a, b) => a.id - b.id);
+  const byId = new Map(chains.flat().map((event) => [event.id, event]));
+  return [...byId.values()].sort((a, b) => a.id - b.id);
 }

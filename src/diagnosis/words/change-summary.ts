@@ -34,10 +34,10 @@ function entryPhrase(entries: EntryChanges): string {
     .join('; ');
 }
 
-const MOST_NAMES = 3;
+const MAX_NAMES = 3;
 
 const namesOf = (names: readonly string[] = []): string =>
-  [...names.slice(0, MOST_NAMES), ...(names.length > MOST_NAMES ? ['…'] : [])].join(', ');
+  [...names.slice(0, MAX_NAMES), ...(names.length > MAX_NAMES ? ['…'] : [])].join(', ');
 
 function settingName(setting: SettingName): string {
   const names: Record<SettingName, string> = {

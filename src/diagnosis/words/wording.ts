@@ -29,20 +29,23 @@ export interface CaptionText {
   fix?: QuickFix | undefined;
 }
 
-export const say = (lead: string, ...rest: string[]): CaptionText => ({ lead, rest: rest.filter(Boolean).join(' ') });
+export const captionLines = (lead: string, ...rest: string[]): CaptionText => ({
+  lead,
+  rest: rest.filter(Boolean).join(' '),
+});
 
 /** Wraps a command, an option or a key in backticks. The page sets it as code, and plain text keeps them. */
 export const code = (text: string): string => `\`${text}\``;
 
 /** Joins names as the page's language does: `a, b and c`. */
-export const listed = (names: readonly string[]): string =>
+export const joinNames = (names: readonly string[]): string =>
   new Intl.ListFormat(i18n.locale === 'en' ? 'en-GB' : i18n.locale).format(names);
 
 /** Lists up to four items, and counts the others. `sizes` says how many things each item stands for. */
-export function listOf(items: readonly string[], sizes: readonly number[] = []): string {
+export function shortList(items: readonly string[], sizes: readonly number[] = []): string {
   const others = items.slice(3).reduce((sum, _, index) => sum + (sizes[index + 3] ?? 1), 0);
   const shown = items.length > 4 ? [...items.slice(0, 3), plural(others, { one: '# more', other: '# more' })] : items;
-  return listed(shown);
+  return joinNames(shown);
 }
 
 /** `15 s` or `0.5 s`, unbreakable. */

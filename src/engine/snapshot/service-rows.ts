@@ -20,7 +20,7 @@ export class ServiceRows {
   build(store: Store, tasks: TaskRows, library: ImageLibrary): ServiceView[] {
     const downNodes: string[] = [];
     for (const { id, status } of store.all('node')) if (status.state === 'down') downNodes.push(id);
-    this.hues.keep((id) => Boolean(store.get('service', id)));
+    this.hues.retainOnly((id) => Boolean(store.get('service', id)));
     const views = [...store.all('service')].map((service) => {
       const view = this.serviceView(service, tasks, downNodes);
       const folder = view.desired > 1 && !isJob(service) && this.unreplicatedData(service, store, library);

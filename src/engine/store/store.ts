@@ -315,7 +315,7 @@ export class Transaction implements StoreReader {
     if (object.kind === 'task') removeFromSlot(this.newBySlot, object);
   }
 
-  /** How many objects this transaction has changed so far. `Batch` in swarmkit splits at 200. */
+  /** How many objects this transaction has changed so far. `PlacementBatch` in swarmkit splits at 200. */
   get size(): number {
     return this.overlay.size;
   }

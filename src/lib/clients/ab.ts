@@ -5,9 +5,16 @@
  */
 import type { CallRequest, CallResult } from '../../protocol/network-call.ts';
 import { type ParsedOptions, readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, leniencyOf, refuse, tcpCall } from './client.ts';
+import { type Client, type ClientIo, exitWithError, leniencyOf, tcpCall } from './client.ts';
 import { parseUrl } from './http.ts';
-import { type ConnectionPool, emptyPool, release, sendPooled, settle, staysOpen } from './keep-alive.ts';
+import {
+  type ConnectionPool,
+  emptyPool,
+  finishRequest,
+  releaseConnection,
+  sendPooled,
+  staysOpen,
+} from './keep-alive.ts';
 
 interface AbState {
   host: string;
@@ -39,7 +46,7 @@ const USAGE = 'Usage: ab [-klq] [-n REQUESTS] [-c CONCURRENCY] [-s SECONDS] [-p 
 /** EINVAL, the exit status for bad arguments. */
 const INVALID = 22;
 const MAX_CONCURRENCY = 20_000;
-const FREE_REQUESTS = `swarmscope: these requests cost no CPU time, so "Requests per second" means nothing.
+const NO_COST_NOTE = `swarmscope: these requests cost no CPU time, so "Requests per second" means nothing.
 Give the service a cost first, as in: docker service update --label-add swarmscope.cpu=10ms SERVICE
 `;
 const PERCENTILES = [50, 66, 75, 80, 90, 95, 98, 99, 100];
@@ -61,44 +68,44 @@ export const ab: Client<AbState> = {
       '-d -h -i -I -r -S -V -w -A= -b= -B= -C= -e= -E= -f= -g= -m= -P= -t= -u= -v= -x= -X= -y= -z= -Z=';
     const read = readOptions(args, { short: 'klqn:c:s:p:T:H:', unsimulated }, 'ab', leniencyOf(io));
     const state = read.ok ? initialState(io, read.options) : `invalid option ${read.error.option}`;
-    if (typeof state === 'string') return refuse(io, `ab: ${state}\n${USAGE}`, INVALID);
+    if (typeof state === 'string') return exitWithError(io, `ab: ${state}\n${USAGE}`, INVALID);
     io.write('stdout', `This is ApacheBench, Version 2.3\n\nBenchmarking ${state.host} (be patient)\n`);
-    for (let slot = 0; slot < state.concurrency; slot++) send(io, state, slot);
+    for (let slot = 0; slot < state.concurrency; slot++) sendNext(io, state, slot);
     return state;
   },
   answered(io, state, token, result) {
     const slot = slotOf(token);
     const pool = state.pools?.[slot];
     const isReused = pool?.reused === token;
-    if (pool) settle(io, pool, token, result);
+    if (pool) finishRequest(io, pool, token, result);
     // The server may have closed the connection before it saw the request.
-    if (!result.ok && isReused && result.reason === 'connection reset') return ask(io, state, slot);
+    if (!result.ok && isReused && result.reason === 'connection reset') return sendRequest(io, state, slot);
     if (!result.ok) {
       const [message, code] = FAILURES[result.reason];
       if (state.completed > 0) io.write('stdout', `Total of ${state.completed} requests completed\n`);
-      hangUp(io, state);
-      return void refuse(io, message.replace('HOST', state.host), code);
+      closeConnections(io, state);
+      return void exitWithError(io, message.replace('HOST', state.host), code);
     }
     record(state, result);
     const step = Math.max(100, Math.floor(state.total / 10));
     if (!state.quiet && state.total > 150 && state.completed % step === 0)
       io.write('stderr', `Completed ${state.completed} requests\n`);
-    if (state.sent < state.total) send(io, state, slot);
+    if (state.sent < state.total) sendNext(io, state, slot);
     else if (state.completed === state.total) {
       printReport(io, state);
-      if (state.pools) hangUp(io, state);
+      if (state.pools) closeConnections(io, state);
       io.exit(0);
     }
   },
   closed(io, state, token) {
     const pool = state.pools?.[slotOf(token)];
     if (!pool) return;
-    release(io, pool, token);
-    if (pool.reused === token) ask(io, state, slotOf(token));
+    releaseConnection(io, pool, token);
+    if (pool.reused === token) sendRequest(io, state, slotOf(token));
   },
   interrupted(io, state) {
     if (state.completed > 0) printReport(io, state);
-    if (state.pools) hangUp(io, state);
+    if (state.pools) closeConnections(io, state);
   },
 };
 
@@ -151,18 +158,18 @@ function initialState(io: ClientIo, options: ParsedOptions): AbState | string {
 /** A token is `request-SLOT`, to which a pool adds the number of its connection. */
 const slotOf = (token: string): number => Number(token.split('-')[1]);
 
-function send(io: ClientIo, state: AbState, slot: number): void {
+function sendNext(io: ClientIo, state: AbState, slot: number): void {
   state.sent++;
-  ask(io, state, slot);
+  sendRequest(io, state, slot);
 }
 
-function ask(io: ClientIo, { host, port, request, timeoutMs, pools }: AbState, slot: number): void {
+function sendRequest(io: ClientIo, { host, port, request, timeoutMs, pools }: AbState, slot: number): void {
   const call = tcpCall(host, port, request, timeoutMs);
   if (pools) sendPooled(io, pools[slot]!, host, call, true);
   else io.connect(`request-${slot}`, call);
 }
 
-function hangUp(io: ClientIo, { concurrency, pools }: AbState): void {
+function closeConnections(io: ClientIo, { concurrency, pools }: AbState): void {
   if (pools) for (const { token } of pools.flatMap(({ held }) => held)) io.close(token);
   else for (let slot = 0; slot < concurrency; slot++) io.close(`request-${slot}`);
 }
@@ -181,7 +188,7 @@ function record(state: AbState, result: Extract<CallResult, { ok: true }>): void
 
 function printReport(io: ClientIo, state: AbState): void {
   io.write('stdout', report(state, io.nowMs));
-  if (!state.hadCost) io.write('stderr', FREE_REQUESTS);
+  if (!state.hadCost) io.write('stderr', NO_COST_NOTE);
 }
 
 function report(state: AbState, nowMs: number): string {

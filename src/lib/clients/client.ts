@@ -68,7 +68,7 @@ export interface Client<State = unknown> {
 }
 
 /** Prints an error and exits with `code`. */
-export function refuse(io: ClientIo, text: string, code: number): null {
+export function exitWithError(io: ClientIo, text: string, code: number): null {
   io.write('stderr', `${text}\n`);
   io.exit(code);
   return null;
@@ -84,9 +84,9 @@ export function noteIgnored(io: ClientIo, what: string): void {
 }
 
 /** Ends a use that is not simulated. It succeeds, so that a start-up script or a health check goes on. */
-export function skip(io: ClientIo, what: string): null {
+export function skipUnsimulated(io: ClientIo, what: string): null {
   io.report?.('skipped');
-  return refuse(io, `swarmscope: ${what} is not simulated, and is assumed to succeed.`, 0);
+  return exitWithError(io, `swarmscope: ${what} is not simulated, and is assumed to succeed.`, 0);
 }
 
 export function textCall(body: string): CallRequest {

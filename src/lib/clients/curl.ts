@@ -15,22 +15,30 @@ import {
   type Client,
   type ClientIo,
   CONNECT_LIMIT_MS,
+  exitWithError,
   FAILURE_TEXTS,
   leniencyOf,
   noteIgnored,
-  refuse,
   tcpCall,
 } from './client.ts';
 import { type Cookie, cookiesFor, readJar, withSetCookie, writeJar } from './cookie-jar.ts';
 import { certificateLines, tlsError } from './curl-tls.ts';
 import { UNSIMULATED_OPTIONS } from './curl-unsimulated.ts';
 import { follow, parseUrl, statusText, type Url } from './http.ts';
-import { asksToClose, type ConnectionPool, emptyPool, originOf, release, sendPooled, settle } from './keep-alive.ts';
+import {
+  asksToClose,
+  type ConnectionPool,
+  emptyPool,
+  finishRequest,
+  originOf,
+  releaseConnection,
+  sendPooled,
+} from './keep-alive.ts';
 
 const VERSION = '8.5.0';
 
 const NO_LIMIT_MS = 24 * 3600 * 1000;
-const MOST_REDIRECTS = 50;
+const MAX_REDIRECTS = 50;
 const URL_GLOB = /\[\w+-\w+(:\d+)?\]|\{[^{}]*\}/;
 const HINT = "curl: try 'curl --help' or 'curl --manual' for more information";
 
@@ -92,22 +100,22 @@ export const curl: Client<CurlState> = {
     const read = readOptions(args, OPTIONS, 'curl', leniencyOf(io));
     if (!read.ok) {
       const problem = read.error.kind === 'unknown' ? 'is unknown' : 'requires parameter';
-      return refuse(io, `curl: option ${read.error.option}: ${problem}\n${HINT}`, 2);
+      return exitWithError(io, `curl: option ${read.error.option}: ${problem}\n${HINT}`, 2);
     }
     const { options } = read;
     if (options.has('V')) return version(io);
     if (options.has('F')) noteIgnored(io, 'the multipart encoding of curl -F');
     const settings = settingsOf(io, options);
-    if (typeof settings === 'string') return refuse(io, settings, 2);
+    if (typeof settings === 'string') return exitWithError(io, settings, 2);
     const urls = [...options.values('url'), ...options.operands];
-    if (urls.length === 0) return refuse(io, `curl: (2) no URL specified\n${HINT}`, 2);
+    if (urls.length === 0) return exitWithError(io, `curl: (2) no URL specified\n${HINT}`, 2);
     if (!options.has('g') && urls.some((url) => URL_GLOB.test(url))) noteIgnored(io, 'URL globbing');
     const authority = options.has('k') ? null : options.value('cacert');
     if (authority !== null && readPem('CERTIFICATE', settings.trusted ?? '').length === 0)
-      return refuse(io, `curl: (77) error setting certificate file: ${authority}`, 77);
+      return exitWithError(io, `curl: (77) error setting certificate file: ${authority}`, 77);
     const malformed = settings.resolve.find((entry) => !/^[^:]+:\d+:[\d.,]+$/.test(entry));
     if (malformed !== undefined)
-      return refuse(io, `curl: (49) Couldn't parse CURLOPT_RESOLVE entry '${malformed}'`, 49);
+      return exitWithError(io, `curl: (49) Couldn't parse CURLOPT_RESOLVE entry '${malformed}'`, 49);
     const jars = options.values('b').filter((value) => !value.includes('='));
     const state: CurlState = {
       settings,
@@ -125,24 +133,24 @@ export const curl: Client<CurlState> = {
       pool: emptyPool('request'),
       cookies: jars.length > 0 || options.has('c') ? jars.flatMap((name) => readJar(io.readFile(name) ?? '')) : null,
     };
-    next(io, state);
+    nextUrl(io, state);
     return state;
   },
   answered(io, state, token, result) {
     const isReused = token === state.pool.reused;
-    settle(io, state.pool, token, result);
+    finishRequest(io, state.pool, token, result);
     if (!isReused && (result.ok || result.connected || result.connectMs !== undefined))
       state.handshakes.push(result.connectMs ?? 0);
     if (result.ok) answered(io, state, token, result, isReused);
     // The server may have closed the connection before it saw the request.
-    else if (isReused && result.reason === 'connection reset') ask(io, state);
+    else if (isReused && result.reason === 'connection reset') sendRequest(io, state);
     else failed(io, state, { ...result, connected: result.connected || isReused });
   },
   closed(io, state, token) {
-    release(io, state.pool, token);
-    if (token === state.pool.reused) ask(io, state);
+    releaseConnection(io, state.pool, token);
+    if (token === state.pool.reused) sendRequest(io, state);
   },
-  woke: ask,
+  woke: sendRequest,
 };
 
 const OPTIONS = {
@@ -286,7 +294,7 @@ function encoded(text: string): string {
 /** The other protocols that the real curl supports. */
 const OTHER_PROTOCOLS = /^(telnet|file|dict|mqtt|scp|sftp|tftp|(ftp|imap|ldap|pop3|smtp|ws)s?)$/;
 
-function next(io: ClientIo, state: CurlState): void {
+function nextUrl(io: ClientIo, state: CurlState): void {
   const { settings } = state;
   state.at++;
   const text = state.urls[state.at];
@@ -313,7 +321,7 @@ function next(io: ClientIo, state: CurlState): void {
   const asQuery = settings.body !== null && settings.method === null && isGet(settings);
   state.method = settings.method ?? (settings.head ? 'HEAD' : settings.body !== null && !asQuery ? 'POST' : 'GET');
   state.body = settings.body ?? '';
-  ask(io, state);
+  sendRequest(io, state);
 }
 
 function exit(io: ClientIo, { pool }: CurlState, code: number): void {
@@ -326,7 +334,7 @@ function isGet({ headers }: Settings): boolean {
   return headers['Content-Type'] === undefined;
 }
 
-function ask(io: ClientIo, state: CurlState): void {
+function sendRequest(io: ClientIo, state: CurlState): void {
   const { settings, url } = state;
   const asQuery = state.body !== '' && state.method === 'GET' && isGet(settings);
   const path = asQuery ? `${url.path}${url.path.includes('?') ? '&' : '?'}${state.body}` : url.path;
@@ -336,7 +344,7 @@ function ask(io: ClientIo, state: CurlState): void {
   const timeoutMs = limits.length > 0 ? Math.min(...limits, NO_LIMIT_MS) : CONNECT_LIMIT_MS;
   const body = asQuery ? '' : state.body;
   const request: CallRequest = { protocol: 'http', method: state.method, path, host, headers, body };
-  if (url.scheme === 'https') request.tls = helloOf(io, state);
+  if (url.scheme === 'https') request.tls = tlsHelloOf(io, state);
   const origin = originOf(url);
   const isNeededAgain = state.urls.some((text, at) => {
     const later = at > state.at && parseUrl(text);
@@ -346,7 +354,7 @@ function ask(io: ClientIo, state: CurlState): void {
   sendPooled(io, state.pool, origin, call, settings.keepsAlive && isNeededAgain);
 }
 
-function helloOf(io: ClientIo, { url, settings }: CurlState): TlsHello {
+function tlsHelloOf(io: ClientIo, { url, settings }: CurlState): TlsHello {
   return { serverName: url.host, trusted: settings.trusted, nowMs: io.nowMs };
 }
 
@@ -383,11 +391,11 @@ function answered(io: ClientIo, state: CurlState, token: string, result: Answer,
   const { status, body } = result.response;
   // Servers on the internet are always trusted.
   const isVerified = url.scheme === 'https' && result.servedBy && !isReused;
-  const refusal = isVerified ? tlsError(helloOf(io, state), result.response) : null;
-  if (refusal) {
-    release(io, state.pool, token);
-    writeOut(io, state, null, refusal.code, refusal.text);
-    return transferFailed(io, state, refusal.code, refusal.text);
+  const tlsFailure = isVerified ? tlsError(tlsHelloOf(io, state), result.response) : null;
+  if (tlsFailure) {
+    releaseConnection(io, state.pool, token);
+    writeOut(io, state, null, tlsFailure.code, tlsFailure.text);
+    return transferFailed(io, state, tlsFailure.code, tlsFailure.text);
   }
   // A daemon's port accepts the connection and sends nothing.
   if (status === 0 && body === '') return transferFailed(io, state, 52, 'Empty reply from server');
@@ -398,7 +406,7 @@ function answered(io: ClientIo, state: CurlState, token: string, result: Answer,
   if (settings.headerFile !== null) save(io, settings.headerFile, headText(result));
   const location = headerOf(result.response.headers, 'location');
   const isRedirect = settings.location && status >= 300 && status < 400 && location !== undefined;
-  if (RETRIED.has(status) && retry(io, state, 'HTTP error')) return;
+  if (RETRIED_STATUSES.has(status) && retry(io, state, 'HTTP error')) return;
   if (settings.include) output(io, settings, headText(result), 'head');
   if (settings.fail && status >= 400 && !isRedirect) {
     writeOut(io, state, result, 22);
@@ -406,24 +414,25 @@ function answered(io: ClientIo, state: CurlState, token: string, result: Answer,
   }
   if (isRedirect) {
     const target = parseUrl(follow(url, location));
-    if (++state.redirects > MOST_REDIRECTS || !target)
-      return transferFailed(io, state, 47, `Maximum (${MOST_REDIRECTS}) redirects followed`);
+    if (++state.redirects > MAX_REDIRECTS || !target)
+      return transferFailed(io, state, 47, `Maximum (${MAX_REDIRECTS}) redirects followed`);
     if (status <= 303 && state.method === 'POST') {
       state.method = 'GET';
       state.body = '';
     }
     state.url = target;
-    return ask(io, state);
+    return sendRequest(io, state);
   }
   const shown = settings.head ? '' : body;
-  if (!settings.silent && (settings.output !== null || settings.remoteName || !io.isTerminal)) meter(io, shown.length);
+  if (!settings.silent && (settings.output !== null || settings.remoteName || !io.isTerminal))
+    printProgressMeter(io, shown.length);
   output(io, settings, shown, 'body', url);
   writeOut(io, state, result, 0);
-  next(io, state);
+  nextUrl(io, state);
 }
 
 /** Statuses that `--retry` retries. */
-const RETRIED = new Set([408, 429, 500, 502, 503, 504]);
+const RETRIED_STATUSES = new Set([408, 429, 500, 502, 503, 504]);
 
 function output(io: ClientIo, settings: Settings, text: string, part: 'head' | 'body', url?: Url): void {
   const name =
@@ -473,7 +482,7 @@ function trace(io: ClientIo, state: CurlState, result: Answer, isReused: boolean
 }
 
 /** Prints the progress meter, for a transfer whose output does not go to the terminal. */
-function meter(io: ClientIo, size: number): void {
+function printProgressMeter(io: ClientIo, size: number): void {
   const total = String(size).padStart(5);
   io.write(
     'stderr',
@@ -490,12 +499,12 @@ function failed(io: ClientIo, state: CurlState, result: Failure): void {
   if (settings.verbose) traceFailure(io, state, result, text);
   const transient = code === 28 || code === 6 || (code === 7 && settings.retryRefused) || settings.retryAll;
   if (transient && retry(io, state, code === 28 ? 'timeout' : code === 7 ? 'connection refused' : `(${code})`)) return;
-  if (!settings.silent && !io.isTerminal && url.host !== '') io.write('stderr', `${METER_HEAD}${NOTHING}`);
+  if (!settings.silent && !io.isTerminal && url.host !== '') io.write('stderr', `${METER_HEAD}${EMPTY_METER_ROW}`);
   writeOut(io, state, null, code, text);
   transferFailed(io, state, code, text);
 }
 
-const NOTHING = '  0     0    0     0    0     0      0      0 --:--:-- --:--:-- --:--:--     0\n';
+const EMPTY_METER_ROW = '  0     0    0     0    0     0      0      0 --:--:-- --:--:-- --:--:--     0\n';
 
 function reasonOf(
   { url, settings }: CurlState,
@@ -565,7 +574,7 @@ function transferFailed(io: ClientIo, state: CurlState, code: number, text: stri
   const { silent, showError } = state.settings;
   if (!silent || showError) io.write('stderr', `curl: (${code}) ${text}\n`);
   state.code = code;
-  next(io, state);
+  nextUrl(io, state);
 }
 
 /** Prints the format of `-w`, with its variables filled in. */

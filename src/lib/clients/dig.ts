@@ -1,6 +1,6 @@
 /** `dig` queries the resolver and prints the DNS message. Source of the layout: BIND 9.18. */
 import type { LookUpResult } from '../../protocol/network-call.ts';
-import { type Client, type ClientIo, noteIgnored, refuse } from './client.ts';
+import { type Client, type ClientIo, exitWithError, noteIgnored } from './client.ts';
 import { failureCode, noteOtherServer, query, replyTo, reverseName } from './nslookup.ts';
 
 interface DigState {
@@ -31,7 +31,7 @@ export const dig: Client<DigState> = {
       else if (!/^(\+short|-4)$/.test(word))
         noteIgnored(io, `dig ${/^-[bcfkpy]$/.test(word) ? `${word} ${args[++i]}` : word}`);
     }
-    if (state.name === '') return refuse(io, 'dig: no name given', 1);
+    if (state.name === '') return exitWithError(io, 'dig: no name given', 1);
     if (state.type === 'PTR') query(io, state.name);
     else io.lookUp('name', state.name, true);
     return state;

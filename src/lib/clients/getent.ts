@@ -1,6 +1,6 @@
 /** `getent hosts` resolves a name as programs do: from the hosts file first, then through DNS. The output follows glibc. */
 import { isIpv4 } from '../subnets.ts';
-import { type Client, noteIgnored, skip } from './client.ts';
+import { type Client, noteIgnored, skipUnsimulated } from './client.ts';
 
 /** The exit status for a key that was not found. */
 const NOT_FOUND = 2;
@@ -8,8 +8,9 @@ const NOT_FOUND = 2;
 export const getent: Client<{ database: string; name: string }> = {
   name: 'getent',
   start(io, [database = '', name, ...more]) {
-    if (!/^(hosts|ahosts|ahostsv4)$/.test(database) || name === undefined) return skip(io, `getent ${database}`);
-    if (database === 'hosts' && isIpv4(name)) return skip(io, 'getent hosts ADDRESS');
+    if (!/^(hosts|ahosts|ahostsv4)$/.test(database) || name === undefined)
+      return skipUnsimulated(io, `getent ${database}`);
+    if (database === 'hosts' && isIpv4(name)) return skipUnsimulated(io, 'getent hosts ADDRESS');
     if (more.length > 0) noteIgnored(io, 'a second name of getent');
     io.lookUp('name', name);
     return { database, name };

@@ -1,7 +1,7 @@
 /** `host` prints the addresses of a name, or the name of an address. Source of the layout: BIND 9.18. */
 import { isIpv4 } from '../subnets.ts';
 import { readOptions } from '../text/getopt.ts';
-import { type Client, leniencyOf, refuse, skip } from './client.ts';
+import { type Client, exitWithError, leniencyOf, skipUnsimulated } from './client.ts';
 import { failureCode, noteOtherServer, query, replyTo, reverseName } from './nslookup.ts';
 
 const OPTIONS = { short: '4t:', unsimulated: '-c= -m= -N= -p= -R= -W=' };
@@ -11,9 +11,9 @@ export const host: Client<string> = {
   start(io, args) {
     const read = readOptions(args, OPTIONS, 'host', leniencyOf(io, true));
     const [name, server] = read.ok ? read.options.operands : [];
-    if (!read.ok || name === undefined) return refuse(io, 'Usage: host [-t type] hostname [server]', 1);
+    if (!read.ok || name === undefined) return exitWithError(io, 'Usage: host [-t type] hostname [server]', 1);
     const type = read.options.value('t');
-    if (type !== null && !/^(a|ptr)$/i.test(type)) return skip(io, `host -t ${type}`);
+    if (type !== null && !/^(a|ptr)$/i.test(type)) return skipUnsimulated(io, `host -t ${type}`);
     noteOtherServer(io, 'host', server);
     query(io, name);
     return name;

@@ -37,12 +37,12 @@ export function sendPooled(io: ClientIo, pool: ConnectionPool, origin: string, c
 }
 
 /** Ends the pending request, and closes its connection unless that stays open. */
-export function settle(io: ClientIo, pool: ConnectionPool, token: string, result: CallResult): void {
+export function finishRequest(io: ClientIo, pool: ConnectionPool, token: string, result: CallResult): void {
   pool.reused = null;
-  if (!staysOpen(result)) release(io, pool, token);
+  if (!staysOpen(result)) releaseConnection(io, pool, token);
 }
 
-export function release(io: ClientIo, pool: ConnectionPool, token: string): void {
+export function releaseConnection(io: ClientIo, pool: ConnectionPool, token: string): void {
   if (pool.held.some((one) => one.token === token)) io.close(token);
   pool.held = pool.held.filter((one) => one.token !== token);
 }

@@ -3,7 +3,7 @@
  * It uses the same protocol as `psql`. Simplified: it supports only `-e` and standard input.
  */
 import type { CallResult } from '../../protocol/network-call.ts';
-import { type Client, type ClientIo, noteIgnored, refuse, tcpCall, textCall } from './client.ts';
+import { type Client, type ClientIo, exitWithError, noteIgnored, tcpCall, textCall } from './client.ts';
 import { loginLine, outcomesOf, type SqlAnswer, type SqlResult } from './psql.ts';
 
 interface MysqlState {
@@ -56,7 +56,7 @@ const sqlClient = (name: string): Client<MysqlState> => ({
     const { values, operands } = readArguments(io, args);
     const query = values.e ?? io.stdin.trim();
     if (query !== '') return ask(io, name, { D: operands[0] ?? '', ...values }, query);
-    return refuse(io, 'swarmscope: the prompt of mysql is not simulated. Pass a statement with -e.', 1);
+    return exitWithError(io, 'swarmscope: the prompt of mysql is not simulated. Pass a statement with -e.', 1);
   },
   answered: print,
 });
@@ -80,7 +80,7 @@ const adminClient = (name: string): Client<MysqlState & { verb: string }> => ({
     };
     if (Object.hasOwn(queries, verb)) return { ...ask(io, name, values, queries[verb]!), verb };
     const note = `swarmscope: mysqladmin has only these commands here: ${Object.keys(queries).join(', ')}`;
-    if (!/^(ext|proc|var)/.test(verb)) return refuse(io, note, 1);
+    if (!/^(ext|proc|var)/.test(verb)) return exitWithError(io, note, 1);
     // A command that only reads still tells a health check whether the server answers.
     io.write('stderr', `${note}\n`);
     return { ...ask(io, name, values, ''), verb };
@@ -91,7 +91,7 @@ const adminClient = (name: string): Client<MysqlState & { verb: string }> => ({
       const error = (typeof answer === 'string' ? answer : mysqlError(answer)).replace(/^.*?: /, '');
       // A server that denies access is running, which is all that `ping` asks.
       const code = state.verb === 'ping' && result.ok ? 0 : 1;
-      return void refuse(io, `${name}: connect to server at '${state.host}' failed\nerror: '${error}'`, code);
+      return void exitWithError(io, `${name}: connect to server at '${state.host}' failed\nerror: '${error}'`, code);
     }
     if (state.verb === 'ping') io.write('stdout', 'mysqld is alive\n');
     else if (state.verb === 'status' || state.verb === 'version')
@@ -106,7 +106,7 @@ const healthcheck: Client<MysqlState> = {
   start: (io) => ask(io, 'healthcheck.sh', {}, ''),
   answered(io, state, _token, result) {
     if (result.ok) io.exit(0);
-    else refuse(io, connectionError(state, result.reason), 1);
+    else exitWithError(io, connectionError(state, result.reason), 1);
   },
 };
 
@@ -158,7 +158,7 @@ function answerOf(state: MysqlState, result: CallResult): SqlAnswer | string {
 
 function print(io: ClientIo, state: MysqlState, _token: string, result: CallResult): void {
   const answer = answerOf(state, result);
-  if (typeof answer === 'string') return void refuse(io, answer, 1);
+  if (typeof answer === 'string') return void exitWithError(io, answer, 1);
   for (const outcome of outcomesOf(io, answer))
     if (!outcome.ok) io.write('stderr', `${mysqlError(outcome)}\n`);
     else if (outcome.columns.length > 0) io.write('stdout', (state.batch ? batchText : tableText)(outcome, state));

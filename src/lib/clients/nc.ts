@@ -6,7 +6,15 @@
 import type { CallFailure, CallResult } from '../../protocol/network-call.ts';
 import { isIpv4 } from '../subnets.ts';
 import { readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, CONNECT_LIMIT_MS, FAILURE_TEXTS, leniencyOf, refuse, textCall } from './client.ts';
+import {
+  type Client,
+  type ClientIo,
+  CONNECT_LIMIT_MS,
+  exitWithError,
+  FAILURE_TEXTS,
+  leniencyOf,
+  textCall,
+} from './client.ts';
 
 interface NcState {
   host: string;
@@ -28,13 +36,14 @@ export const nc: Client<NcState> = {
   name: 'nc',
   start(io, args) {
     const read = readOptions(args, OPTIONS, 'nc', leniencyOf(io));
-    if (!read.ok) return refuse(io, `nc: invalid option -- '${read.error.option.replace(/^-+/, '')}'`, 1);
+    if (!read.ok) return exitWithError(io, `nc: invalid option -- '${read.error.option.replace(/^-+/, '')}'`, 1);
     const { options } = read;
-    if (options.has('l')) return refuse(io, 'swarmscope: nc -l is not simulated on hosts. It works in a container.', 1);
+    if (options.has('l'))
+      return exitWithError(io, 'swarmscope: nc -l is not simulated on hosts. It works in a container.', 1);
     const [host, range = ''] = options.operands;
     const [first, last = first] = range.split('-').map(Number);
     if (host === undefined || !first || !last || last > 65_535)
-      return refuse(
+      return exitWithError(
         io,
         host === undefined || range === ''
           ? 'usage: nc [-46vzu] [-w timeout] [destination] [port]'

@@ -2,7 +2,7 @@
 
 import type { LookUpResult } from '../../protocol/network-call.ts';
 import { isIpv4 } from '../subnets.ts';
-import { type Client, type ClientIo, noteIgnored, refuse } from './client.ts';
+import { type Client, type ClientIo, exitWithError, noteIgnored } from './client.ts';
 
 export const nslookup: Client<string> = {
   name: 'nslookup',
@@ -10,7 +10,8 @@ export const nslookup: Client<string> = {
     const [name, server] = args.filter((word) => !word.startsWith('-'));
     for (const word of args) if (/^-(?!(type|q|query|querytype)=a$)/i.test(word)) noteIgnored(io, `nslookup ${word}`);
     noteOtherServer(io, 'nslookup', server);
-    if (name === undefined) return refuse(io, 'Usage: nslookup [-type=QUERY_TYPE] [-debug] HOST [DNS_SERVER]', 1);
+    if (name === undefined)
+      return exitWithError(io, 'Usage: nslookup [-type=QUERY_TYPE] [-debug] HOST [DNS_SERVER]', 1);
     query(io, name);
     return name;
   },

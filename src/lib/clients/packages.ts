@@ -8,7 +8,7 @@
 
 import type { CallRequest } from '../../protocol/network-call.ts';
 import { saysAbsent } from '../says-absent.ts';
-import { type Client, type ClientIo, refuse, skip, tcpCall } from './client.ts';
+import { type Client, type ClientIo, exitWithError, skipUnsimulated, tcpCall } from './client.ts';
 
 type Family = 'apk' | 'apt' | 'rpm';
 
@@ -77,7 +77,7 @@ function manager(name: string, family: Family): Client<PackagesState> {
       const [verb, ...words] = args.filter((word, i) => !word.startsWith('-') && !VALUED.test(args[i - 1] ?? ''));
       const isUpdate = verb === (family === 'rpm' ? 'makecache' : 'update');
       if ((!isUpdate && verb !== (family === 'apk' ? 'add' : 'install')) || args.some((word) => DRY_RUN.test(word)))
-        return skip(io, [name, ...args].join(' '));
+        return skipUnsimulated(io, [name, ...args].join(' '));
       const host = PLACES[family];
       const request: CallRequest = { protocol: 'http', method: 'GET', path: '/', host, headers: {}, body: '' };
       io.connect('lists', tcpCall(host, 443, request, 10_000));
@@ -110,8 +110,8 @@ function unreachable(io: ClientIo, family: Family, { isUpdate, names }: Packages
     io.write('stderr', 'WARNING: updating: temporary error (try again later)\n');
     if (isUpdate) io.exit(1);
     else missing(io, family, names[0] ?? '');
-  } else if (family === 'rpm') refuse(io, "Error: Failed to download metadata for repo 'baseos'", 1);
-  else if (!isUpdate) refuse(io, `E: Unable to fetch some archives: Could not resolve '${PLACES.apt}'`, 100);
+  } else if (family === 'rpm') exitWithError(io, "Error: Failed to download metadata for repo 'baseos'", 1);
+  else if (!isUpdate) exitWithError(io, `E: Unable to fetch some archives: Could not resolve '${PLACES.apt}'`, 100);
   else {
     // It falls back to the old package lists, which is not an error.
     io.write(
@@ -124,9 +124,14 @@ function unreachable(io: ClientIo, family: Family, { isUpdate, names }: Packages
 
 function missing(io: ClientIo, family: Family, name: string): void {
   if (family === 'apk')
-    refuse(io, `ERROR: unable to select packages:\n  ${name} (no such package):\n    required by: world[${name}]`, 1);
-  else if (family === 'rpm') refuse(io, `No match for argument: ${name}\nError: Unable to find a match: ${name}`, 1);
-  else refuse(io, `E: Unable to locate package ${name}`, 100);
+    exitWithError(
+      io,
+      `ERROR: unable to select packages:\n  ${name} (no such package):\n    required by: world[${name}]`,
+      1,
+    );
+  else if (family === 'rpm')
+    exitWithError(io, `No match for argument: ${name}\nError: Unable to find a match: ${name}`, 1);
+  else exitWithError(io, `E: Unable to locate package ${name}`, 100);
 }
 
 const UPDATED: Readonly<Record<Family, string>> = {

@@ -3,7 +3,7 @@
 import { type CallResult, PING_SIZE_HEADER } from '../../protocol/network-call.ts';
 import { isIpv4, subnetsOverlap } from '../subnets.ts';
 import { readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, leniencyOf, refuse } from './client.ts';
+import { type Client, type ClientIo, exitWithError, leniencyOf } from './client.ts';
 
 interface PingState {
   host: string;
@@ -41,20 +41,20 @@ export const ping: Client<PingState> = {
   start(io, args) {
     const read = readOptions(args, OPTIONS, 'ping', leniencyOf(io));
     if (!read.ok)
-      return refuse(
+      return exitWithError(
         io,
         `ping: invalid option -- '${read.error.option.replace(/^-+/, '')}'`,
         io.flavour === 'busybox' ? 1 : 2,
       );
     const { options } = read;
     const [host] = options.operands;
-    if (host === undefined) return refuse(io, 'ping: usage error: Destination address required', 2);
+    if (host === undefined) return exitWithError(io, 'ping: usage error: Destination address required', 2);
     const size = Number(options.value('s') ?? USUAL_SIZE);
     if (!Number.isInteger(size) || size < 0 || size > MAX_SIZE)
-      return refuse(io, `ping: invalid argument: '${options.value('s')}'`, 1);
+      return exitWithError(io, `ping: invalid argument: '${options.value('s')}'`, 1);
     const discovery = options.value('M') ?? 'want';
     if (!['do', 'dont', 'want', 'probe'].includes(discovery))
-      return refuse(io, `ping: invalid -M argument: ${discovery}`, 2);
+      return exitWithError(io, `ping: invalid -M argument: ${discovery}`, 2);
     const seconds = (name: string, otherwise: number): number => Number(options.value(name) ?? otherwise) * 1000;
     const state: PingState = {
       host,
@@ -84,7 +84,11 @@ export const ping: Client<PingState> = {
       result.ok || result.reason === 'name not found'
         ? 'Name or service not known'
         : 'Temporary failure in name resolution';
-    refuse(io, busybox ? `ping: bad address '${state.host}'` : `ping: ${state.host}: ${problem}`, busybox ? 1 : 2);
+    exitWithError(
+      io,
+      busybox ? `ping: bad address '${state.host}'` : `ping: ${state.host}: ${problem}`,
+      busybox ? 1 : 2,
+    );
   },
   answered: (io, state, token, result) => answered(io, state, Number(token), result),
   woke: sendOrEnd,

@@ -8,7 +8,7 @@
 import type { CallResult } from '../../protocol/network-call.ts';
 import { identityOf } from '../accounts.ts';
 import { readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, refuse, tcpCall, textCall } from './client.ts';
+import { type Client, type ClientIo, exitWithError, tcpCall, textCall } from './client.ts';
 
 export interface SqlResult {
   tag: string;
@@ -84,7 +84,8 @@ export const psql: Client<PsqlState> = {
   name: 'psql',
   start(io, args) {
     const read = readOptions(args, OPTIONS);
-    if (!read.ok) return refuse(io, `swarmscope: psql ${read.error.option} is not simulated, or lacks its value.`, 1);
+    if (!read.ok)
+      return exitWithError(io, `swarmscope: psql ${read.error.option} is not simulated, or lacks its value.`, 1);
     const { options } = read;
     for (const flag of [...'xaeb1'].filter(options.has))
       io.write('stderr', `swarmscope: psql -${flag} has no effect here.\n`);
@@ -95,13 +96,13 @@ export const psql: Client<PsqlState> = {
     const commands = options.has('l') ? '\\l' : options.values('c').join('\n;');
     const files = options.values('f').map((path) => ({ path, text: path === '-' ? io.stdin : io.readFile(path) }));
     const absent = files.find(({ text }) => text === null);
-    if (absent) return refuse(io, `psql: error: ${absent.path}: No such file or directory`, 1);
+    if (absent) return exitWithError(io, `psql: error: ${absent.path}: No such file or directory`, 1);
     const query =
       [commands, ...files.map(({ text }) => text)].filter((text) => text !== '').join('\n;') || io.stdin.trim();
     const stops = options.values('v').some((text) => /^ON_ERROR_STOP(=(1|on|true))?$/i.test(text));
     const errorCode = commands !== '' ? 1 : stops ? 3 : 0;
     if (query === '' && !io.readLine)
-      return refuse(io, 'psql: no statement. Pass one with -c, or get a prompt with docker exec -it.', 1);
+      return exitWithError(io, 'psql: no statement. Pass one with -c, or get a prompt with docker exec -it.', 1);
     const state: PsqlState = {
       host: given.host || (options.value('h') ?? io.env.PGHOST ?? 'localhost'),
       port: Number(given.port || (options.value('p') ?? io.env.PGPORT ?? 5432)),
@@ -154,7 +155,7 @@ export const createdb: Client<PsqlState> = {
   start(io, args) {
     const long = { ...OPTIONS.long, 'owner=': 'O', 'template=': 'T', 'encoding=': 'E', 'locale=': 'E' };
     const read = readOptions(args, { short: 'ewh:p:U:O:T:E:', long });
-    if (!read.ok) return refuse(io, `swarmscope: createdb ${read.error.option} is not simulated.`, 1);
+    if (!read.ok) return exitWithError(io, `swarmscope: createdb ${read.error.option} is not simulated.`, 1);
     const { value, values, operands } = read.options;
     const login = [...'hpU'].flatMap((flag) => values(flag).flatMap((one) => [`-${flag}`, one]));
     const name = operands[0] ?? io.env.PGDATABASE ?? value('U') ?? defaultUser(io);
@@ -175,7 +176,7 @@ function print(io: ClientIo, state: PsqlState, _token: string, result: CallResul
   const { host, port, session, errorCode = 1 } = state;
   if (!result.ok) {
     if (result.reason === 'name not found')
-      return void refuse(
+      return void exitWithError(
         io,
         `psql: error: could not translate host name "${host}" to address: Name or service not known`,
         2,
@@ -183,15 +184,15 @@ function print(io: ClientIo, state: PsqlState, _token: string, result: CallResul
     const problem = result.reason === 'connection refused' ? 'Connection refused' : 'Connection timed out';
     const hint = '\tIs the server running on that host and accepting TCP/IP connections?';
     const place = `"${host}"${result.remote ? ` (${result.remote.address})` : ''}, port ${port}`;
-    return void refuse(io, `psql: error: connection to server at ${place} failed: ${problem}\n${hint}`, 2);
+    return void exitWithError(io, `psql: error: connection to server at ${place} failed: ${problem}\n${hint}`, 2);
   }
   const { body } = result.response;
   if (!body.startsWith('{"ok":'))
-    return void refuse(io, `psql: error: received invalid response to SSL negotiation: ${body.slice(0, 1)}`, 2);
+    return void exitWithError(io, `psql: error: received invalid response to SSL negotiation: ${body.slice(0, 1)}`, 2);
   const answer = JSON.parse(body) as SqlAnswer;
   if (!answer.ok && answer.severity === 'FATAL') {
     const place = `connection to server at "${host}" (${result.remote.address}), port ${port} failed`;
-    return void refuse(io, `psql: error: ${place}: FATAL:  ${answer.message}`, 2);
+    return void exitWithError(io, `psql: error: ${place}: FATAL:  ${answer.message}`, 2);
   }
   for (const outcome of outcomesOf(io, answer))
     if (!outcome.ok) io.write('stderr', `ERROR:  ${outcome.message}\n`);
@@ -229,7 +230,7 @@ export const pgIsReady: Client<PsqlState> = {
       short: 'qh:p:U:d:t:',
       long: { ...OPTIONS.long, 'timeout=': 't' },
     });
-    if (!read.ok) return refuse(io, `pg_isready: unrecognized option '${read.error.option}'`, 3);
+    if (!read.ok) return exitWithError(io, `pg_isready: unrecognized option '${read.error.option}'`, 3);
     const { options } = read;
     const given = connectionOf(options.value('d') ?? '');
     const state: PsqlState = {

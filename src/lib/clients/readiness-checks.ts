@@ -3,7 +3,7 @@
  * `rabbitmq-diagnostics`. Simplified: each connects to its server's port and reports whether that worked. It does not
  * run the command that it was given, and says so unless that is a readiness check.
  */
-import { type Client, refuse, tcpCall, textCall } from './client.ts';
+import { type Client, exitWithError, tcpCall, textCall } from './client.ts';
 
 interface Check {
   names: string;
@@ -82,7 +82,7 @@ function clientOf(name: string, check: Check): Client<CheckState> {
       return { place: `${host}:${port}`, output, isReadinessCheck: check.asks.test(question) };
     },
     answered(io, { place, output, isReadinessCheck }, _token, result) {
-      if (!result.ok) return void refuse(io, check.failure.replace('PLACE', place), check.code);
+      if (!result.ok) return void exitWithError(io, check.failure.replace('PLACE', place), check.code);
       if (!isReadinessCheck)
         io.write('stderr', `swarmscope: ${name} reached ${place}, but its commands are not simulated.\n`);
       else if (output !== '') io.write('stdout', `${output}\n`);

@@ -1,7 +1,15 @@
 /** `redis-cli` sends one command, or repeats it with `-r`, and prints the RESP reply in readable form. Source: `redis: src/redis-cli.c`. */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, CONNECT_LIMIT_MS, FAILURE_TEXTS, refuse, tcpCall, textCall } from './client.ts';
+import {
+  type Client,
+  type ClientIo,
+  CONNECT_LIMIT_MS,
+  exitWithError,
+  FAILURE_TEXTS,
+  tcpCall,
+  textCall,
+} from './client.ts';
 
 interface RedisState {
   host: string;
@@ -32,11 +40,12 @@ export const redisCli: Client<RedisState> = {
       long: { raw: 'raw', 'no-raw': 'no-raw', 'no-auth-warning': 'quiet', 'pass=': 'a', 'user=': 'user' },
     });
     if (!read.ok)
-      return refuse(io, `swarmscope: redis-cli ${read.error.option} is not simulated, or lacks its value.`, 1);
+      return exitWithError(io, `swarmscope: redis-cli ${read.error.option} is not simulated, or lacks its value.`, 1);
     const { options } = read;
     const words = options.operands;
     const line = words.length > 0 ? words.map(quoted).join(' ') : io.stdin.trim();
-    if (line === '') return refuse(io, 'swarmscope: the prompt of redis-cli is not simulated. Pass a command.', 1);
+    if (line === '')
+      return exitWithError(io, 'swarmscope: the prompt of redis-cli is not simulated. Pass a command.', 1);
     const [, urlPassword, urlHost, urlPort, urlDatabase] = URL.exec(options.value('u') ?? '') ?? [];
     if (Number(options.value('n') ?? urlDatabase ?? 0) !== 0)
       io.write('stderr', 'swarmscope: Redis has only database 0 here, and the command runs in that.\n');
@@ -64,7 +73,7 @@ export const redisCli: Client<RedisState> = {
   answered: print,
   woke: sendNext,
   closed(io) {
-    refuse(io, 'Error: Server closed the connection', 1);
+    exitWithError(io, 'Error: Server closed the connection', 1);
   },
 };
 
@@ -85,9 +94,9 @@ function quoted(word: string): string {
 function print(io: ClientIo, state: RedisState, _token: string, result: CallResult): void {
   const { host, port, raw, isStrict } = state;
   if (!result.ok) {
-    if (result.reason === 'connection reset') return void refuse(io, 'Error: Connection reset by peer', 1);
+    if (result.reason === 'connection reset') return void exitWithError(io, 'Error: Connection reset by peer', 1);
     const problem = FAILURE_TEXTS[result.reason === 'network unreachable' ? 'host unreachable' : result.reason];
-    return void refuse(io, `Could not connect to Redis at ${host}:${port}: ${problem}`, 1);
+    return void exitWithError(io, `Could not connect to Redis at ${host}:${port}: ${problem}`, 1);
   }
   const [, note, reply = ''] = /^(?:(swarmscope: .*?)\r\n)?(.*)$/s.exec(result.response.body) ?? [];
   if (note) io.write('stderr', `${note}\n`);

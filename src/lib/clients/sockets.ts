@@ -1,6 +1,6 @@
 /** `ss` and `netstat`: which ports of a host or container are open. Simplified: only listening sockets. Layout: iproute2, net-tools. */
 import type { HostNetworkInfo } from '../../protocol/network-call.ts';
-import { type Client, refuse } from './client.ts';
+import { type Client, exitWithError } from './client.ts';
 
 type Socket = HostNetworkInfo['listening'][number];
 
@@ -15,12 +15,12 @@ function socketTool(name: string, print: (shown: readonly Socket[], letters: str
       const options = args.filter((word) => word.startsWith('-'));
       const letters = options.map((word) => LONG_OPTIONS.exec(word)?.[1]?.[0] ?? word.slice(1)).join('');
       if (!/[la]/.test(letters) || /[^tulnpa4]/.test(letters))
-        return refuse(io, `swarmscope: ${name} lists only listening sockets here; try ${name} -tuln`, 1);
+        return exitWithError(io, `swarmscope: ${name} lists only listening sockets here; try ${name} -tuln`, 1);
       const filter = args.filter((word) => !word.startsWith('-')).join(' ');
       const terms = filter === '' ? [] : filter.replace(/[()]/g, ' ').split(/ or |\|\|?/);
       const ports = terms.map((term) => Number(PORT_FILTER.exec(term.trim())?.[1]));
       if (ports.some((port) => name !== 'ss' || Number.isNaN(port)))
-        return refuse(io, `swarmscope: this filter is not simulated; try ss -tuln 'sport = :2377'`, 1);
+        return exitWithError(io, `swarmscope: this filter is not simulated; try ss -tuln 'sport = :2377'`, 1);
       const shown = wanted(io.facts.listening, letters, ports);
       const hasNames = io.flavour === 'debian';
       io.write('stdout', print(shown, hasNames ? letters : letters.replaceAll('p', '')));

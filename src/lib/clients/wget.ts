@@ -9,7 +9,15 @@ import { isIpv4 } from '../subnets.ts';
 import { formatDate } from '../text/date-format.ts';
 import { readOptions } from '../text/getopt.ts';
 import { rejectionOf } from '../tls/verify.ts';
-import { type Client, type ClientIo, FAILURE_TEXTS, leniencyOf, noteIgnored, refuse, tcpCall } from './client.ts';
+import {
+  type Client,
+  type ClientIo,
+  exitWithError,
+  FAILURE_TEXTS,
+  leniencyOf,
+  noteIgnored,
+  tcpCall,
+} from './client.ts';
 import { follow, parseUrl, statusText, type Url } from './http.ts';
 
 interface WgetState {
@@ -27,7 +35,7 @@ interface WgetState {
   trusted: string | null;
 }
 
-const MOST_REDIRECTS = 20;
+const MAX_REDIRECTS = 20;
 const READ_LIMIT_MS = 900_000;
 
 export const wget: Client<WgetState> = {
@@ -61,17 +69,17 @@ export const wget: Client<WgetState> = {
       leniencyOf(io, true),
     );
     if (!read.ok)
-      return refuse(
+      return exitWithError(
         io,
         `wget: option requires an argument -- '${read.error.option.replace(/^-+/, '')}'`,
         io.flavour === 'busybox' ? 1 : 2,
       );
     const { options } = read;
     const [text] = options.operands;
-    if (text === undefined) return refuse(io, 'wget: missing URL\nUsage: wget [OPTION]... [URL]...', 1);
+    if (text === undefined) return exitWithError(io, 'wget: missing URL\nUsage: wget [OPTION]... [URL]...', 1);
     if (options.operands.length > 1) noteIgnored(io, 'a second URL of wget');
     const url = parseUrl(text);
-    if (!url || url.scheme === '' || url.port === 0) return refuse(io, `wget: bad address '${text}'`, 1);
+    if (!url || url.scheme === '' || url.port === 0) return exitWithError(io, `wget: bad address '${text}'`, 1);
     const headers: Record<string, string> = {
       'User-Agent': options.value('U') ?? (io.flavour === 'busybox' ? 'Wget' : 'Wget/1.21.3'),
     };
@@ -96,8 +104,8 @@ export const wget: Client<WgetState> = {
             .map((name) => io.readFile(name))
             .join(''),
     };
-    if (io.flavour === 'debian') say(io, state, `--${stamp(io.nowMs)}--  ${addressOf(url)}\n`);
-    ask(io, state);
+    if (io.flavour === 'debian') log(io, state, `--${formatTimestamp(io.nowMs)}--  ${addressOf(url)}\n`);
+    sendRequest(io, state);
     return state;
   },
   answered(io, state, _token, result) {
@@ -106,14 +114,14 @@ export const wget: Client<WgetState> = {
   },
 };
 
-function helloOf(io: ClientIo, { url, trusted }: WgetState): TlsHello {
+function tlsHelloOf(io: ClientIo, { url, trusted }: WgetState): TlsHello {
   return { serverName: url.host, trusted, nowMs: io.nowMs };
 }
 
-function ask(io: ClientIo, state: WgetState): void {
+function sendRequest(io: ClientIo, state: WgetState): void {
   const { url, spider, body, timeoutMs, redirects } = state;
   const { Host: host = url.authority, ...headers } = state.headers;
-  const tls = url.scheme === 'https' && { tls: helloOf(io, state) };
+  const tls = url.scheme === 'https' && { tls: tlsHelloOf(io, state) };
   const method = spider && io.flavour === 'debian' ? 'HEAD' : body === null ? 'GET' : 'POST';
   const request: CallRequest = { protocol: 'http', method, path: url.path, host, headers, body: body ?? '', ...tls };
   const call = tcpCall(url.host, url.port, request, timeoutMs);
@@ -126,18 +134,18 @@ function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { 
   const isBusybox = io.flavour === 'busybox';
   if (url.scheme === 'https' && result.servedBy) {
     if (response.certificate === undefined)
-      return void refuse(io, 'Unable to establish SSL connection.', isBusybox ? 1 : 4);
-    if (rejectionOf(helloOf(io, state), response.certificate))
+      return void exitWithError(io, 'Unable to establish SSL connection.', isBusybox ? 1 : 4);
+    if (rejectionOf(tlsHelloOf(io, state), response.certificate))
       return isBusybox
-        ? void refuse(io, 'ssl_client: SSL_connect: certificate verify failed', 1)
-        : void refuse(io, `ERROR: The certificate of ‘${url.host}’ is not trusted.`, 5);
+        ? void exitWithError(io, 'ssl_client: SSL_connect: certificate verify failed', 1)
+        : void exitWithError(io, `ERROR: The certificate of ‘${url.host}’ is not trusted.`, 5);
   }
   if (response.fact) io.report?.(response.fact);
-  if (isBusybox) say(io, state, `Connecting to ${url.authority} (${remote.address}:${remote.port})\n`);
+  if (isBusybox) log(io, state, `Connecting to ${url.authority} (${remote.address}:${remote.port})\n`);
   else {
-    if (!isIpv4(url.host)) say(io, state, `Resolving ${url.host} (${url.host})... ${remote.address}\n`);
-    say(io, state, `Connecting to ${placeOf(url, remote.address)}... connected.\n`);
-    say(io, state, `HTTP request sent, awaiting response... ${statusText(response.status)}\n`);
+    if (!isIpv4(url.host)) log(io, state, `Resolving ${url.host} (${url.host})... ${remote.address}\n`);
+    log(io, state, `Connecting to ${endpointText(url, remote.address)}... connected.\n`);
+    log(io, state, `HTTP request sent, awaiting response... ${statusText(response.status)}\n`);
   }
   if (state.showHead) {
     const lines = [
@@ -149,16 +157,21 @@ function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { 
   const location = response.headers.Location ?? response.headers.location;
   if (response.status >= 300 && response.status < 400 && location !== undefined) {
     const target = parseUrl(follow(url, location));
-    if (!target || ++state.redirects > MOST_REDIRECTS)
-      return void refuse(io, 'wget: too many redirections', isBusybox ? 1 : 8);
+    if (!target || ++state.redirects > MAX_REDIRECTS)
+      return void exitWithError(io, 'wget: too many redirections', isBusybox ? 1 : 8);
     state.url = target;
     state.body = null;
-    if (!isBusybox) say(io, state, `Location: ${location} [following]\n`);
-    return ask(io, state);
+    if (!isBusybox) log(io, state, `Location: ${location} [following]\n`);
+    return sendRequest(io, state);
   }
   if (response.status >= 400) {
-    if (isBusybox) return void refuse(io, `wget: server returned error: HTTP/1.1 ${statusText(response.status)}`, 1);
-    say(io, state, `${stamp(io.nowMs)} ERROR ${response.status}: ${statusText(response.status).slice(4)}.\n\n`);
+    if (isBusybox)
+      return void exitWithError(io, `wget: server returned error: HTTP/1.1 ${statusText(response.status)}`, 1);
+    log(
+      io,
+      state,
+      `${formatTimestamp(io.nowMs)} ERROR ${response.status}: ${statusText(response.status).slice(4)}.\n\n`,
+    );
     return io.exit(8);
   }
   save(io, state, response.body, response.headers['Content-Type'] ?? response.headers['content-type'] ?? 'text/html');
@@ -168,11 +181,11 @@ function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { 
 function save(io: ClientIo, state: WgetState, body: string, type: string): void {
   const { output, spider } = state;
   const isBusybox = io.flavour === 'busybox';
-  if (spider) return say(io, state, isBusybox ? 'remote file exists\n' : 'Remote file exists.\n\n');
+  if (spider) return log(io, state, isBusybox ? 'remote file exists\n' : 'Remote file exists.\n\n');
   if (isBusybox) {
-    say(io, state, output === '-' ? 'writing to stdout\n' : `saving to '${output}'\n`);
+    log(io, state, output === '-' ? 'writing to stdout\n' : `saving to '${output}'\n`);
   } else {
-    say(
+    log(
       io,
       state,
       `Length: ${body.length} [${type.split(';')[0]}]\nSaving to: ${output === '-' ? '‘STDOUT’' : `‘${output}’`}\n\n`,
@@ -181,49 +194,49 @@ function save(io: ClientIo, state: WgetState, body: string, type: string): void 
   if (output === '-') io.write('stdout', body);
   else if (output !== '/dev/null') io.writeFile(output, body);
   if (isBusybox) {
-    say(
+    log(
       io,
       state,
       `${(output === '-' ? '-' : output).padEnd(20).slice(0, 20)} 100% |${'*'.repeat(32)}|${String(body.length).padStart(6)}  0:00:00 ETA\n`,
     );
-    say(io, state, output === '-' ? 'written to stdout\n' : `'${output}' saved\n`);
+    log(io, state, output === '-' ? 'written to stdout\n' : `'${output}' saved\n`);
   } else
-    say(
+    log(
       io,
       state,
-      `\n${stamp(io.nowMs)} - ${output === '-' ? 'written to stdout' : `‘${output}’ saved`} [${body.length}/${body.length}]\n\n`,
+      `\n${formatTimestamp(io.nowMs)} - ${output === '-' ? 'written to stdout' : `‘${output}’ saved`} [${body.length}/${body.length}]\n\n`,
     );
 }
 
 function failed(io: ClientIo, state: WgetState, { reason, remote }: Extract<CallResult, { ok: false }>): void {
   const { url } = state;
   if (io.flavour === 'busybox') {
-    if (reason === 'name not found') return void refuse(io, `wget: bad address '${url.authority}'`, 1);
-    say(io, state, `Connecting to ${url.authority} (${remote?.address ?? url.host}:${url.port})\n`);
+    if (reason === 'name not found') return void exitWithError(io, `wget: bad address '${url.authority}'`, 1);
+    log(io, state, `Connecting to ${url.authority} (${remote?.address ?? url.host}:${url.port})\n`);
     if (reason === 'timed out' && state.timeoutMs < READ_LIMIT_MS)
-      return void refuse(io, 'wget: download timed out', 1);
+      return void exitWithError(io, 'wget: download timed out', 1);
     if (reason === 'connection reset')
-      return void refuse(io, 'wget: error getting response: Connection reset by peer', 1);
-    return void refuse(
+      return void exitWithError(io, 'wget: error getting response: Connection reset by peer', 1);
+    return void exitWithError(
       io,
       `wget: can't connect to remote host (${remote?.address ?? url.host}): ${FAILURE_TEXTS[reason]}`,
       1,
     );
   }
   if (reason === 'name not found') {
-    say(io, state, `Resolving ${url.host} (${url.host})... failed: Name or service not known.\n`);
+    log(io, state, `Resolving ${url.host} (${url.host})... failed: Name or service not known.\n`);
     if (!state.quiet) io.write('stderr', `wget: unable to resolve host address ‘${url.host}’\n`);
     return io.exit(4);
   }
-  say(io, state, `Connecting to ${placeOf(url, remote?.address)}... failed: ${FAILURE_TEXTS[reason]}.\n`);
+  log(io, state, `Connecting to ${endpointText(url, remote?.address)}... failed: ${FAILURE_TEXTS[reason]}.\n`);
   io.exit(4);
 }
 
-function placeOf({ host, port }: Url, address = ''): string {
+function endpointText({ host, port }: Url, address = ''): string {
   return isIpv4(host) ? `${host}:${port}` : `${host} (${host})|${address}|:${port}`;
 }
 
-function say(io: ClientIo, { quiet }: WgetState, text: string): void {
+function log(io: ClientIo, { quiet }: WgetState, text: string): void {
   if (!quiet) io.write('stderr', text);
 }
 
@@ -236,6 +249,6 @@ function addressOf({ scheme, authority, path }: Url): string {
 }
 
 /** Formats a time as `2026-01-02 03:04:05`. */
-export function stamp(ms: number): string {
+export function formatTimestamp(ms: number): string {
   return formatDate(ms, '%F %T');
 }

@@ -10,13 +10,13 @@ import {
   type GradedResult,
   gradeFile,
   type MarkingScheme,
+  markingSchemeOf,
   type RejectedFile,
   type Roster,
   rosterOf,
-  schemeOf,
 } from '../../course/grading/roster.ts';
 import { isSystemFile } from '../../course/grading/system-file.ts';
-import { LIMITS, type Unpacked, unpacked } from '../../course/grading/unpack.ts';
+import { LIMITS, type UnpackedFile, unpackFiles } from '../../course/grading/unpack.ts';
 import { MERGED_LESSONS, outline } from '../../course/outline.ts';
 import { decodeTextOrNull } from '../../lib/decode-text.ts';
 import type { ReplayProgress } from '../../protocol/replay.ts';
@@ -40,7 +40,7 @@ export async function gradeFolder(
   onProgress: (done: number, total: number, replay?: ReplayProgress & { file: string }) => void,
 ): Promise<{ scheme: MarkingScheme; roster: Roster }> {
   const scheme = readScheme(assignment, courseIn(course));
-  const files: Unpacked[] = [];
+  const files: UnpackedFile[] = [];
   for (const { path, name } of paths.flatMap((root) => asInput(root, () => filesIn(root))))
     for await (const one of contentsOf(path, name)) files.push(one);
   const challenges = new Challenges(localPlatform);
@@ -67,10 +67,10 @@ export async function gradeFolder(
 }
 
 /** Yields the file itself, or the files in it if it is a zip. */
-async function* contentsOf(path: string, name: string): AsyncGenerator<Unpacked> {
+async function* contentsOf(path: string, name: string): AsyncGenerator<UnpackedFile> {
   try {
     const bytes = asInput(path, () => readBytes(path, LIMITS.totalBytes));
-    yield* unpacked([{ path: name, file: new Blob([bytes]) }]);
+    yield* unpackFiles([{ path: name, file: new Blob([bytes]) }]);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     yield { file: name, reason: error.message.slice(`${path}: `.length) };
@@ -88,7 +88,7 @@ function courseIn(folder: string): CourseSource {
 function readScheme(path: string, course: CourseSource): MarkingScheme {
   return asInput(path, () => {
     const text = decodeTextOrNull(readBytes(path, 2 * MAX_ASSIGNMENT)) ?? '';
-    return schemeOf(readAssignment(text, course), course);
+    return markingSchemeOf(readAssignment(text, course), course);
   });
 }
 

@@ -1,27 +1,36 @@
 /** Validates a message from a page's WebSocket. The session trusts its messages, and an error in it stops all pages. */
 import * as v from 'valibot';
 import type { PageMessage } from '../../protocol/worker-messages.ts';
-import { checkCall, finite, flag, tagged, terminalSize, text, view, whole } from '../../scripting/call-schemas.ts';
+import {
+  checkCall,
+  finite,
+  flag,
+  integer,
+  taggedUnion,
+  terminalSize,
+  text,
+  view,
+} from '../../scripting/call-schemas.ts';
 
 /** Limits one `advance` call, because other pages wait while it runs, and nobody can cancel it. */
 const MAX_ADVANCE_SECONDS = 86_400;
 
-const sized = { host: text, columns: terminalSize, rows: terminalSize };
+const terminalFields = { host: text, columns: terminalSize, rows: terminalSize };
 const toggle = v.optional(flag);
 const live = v.optional(v.picklist(['connections', 'all']));
 
 const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
   call: { id: finite, call: v.unknown() },
-  'terminal-open': sized,
-  'terminal-resize': sized,
+  'terminal-open': terminalFields,
+  'terminal-resize': terminalFields,
   'terminal-input': { host: text, data: text, live },
   'terminal-interrupt': { host: text },
   'terminal-type': { host: text, command: text, live },
   'terminal-note': { host: text, text, isCommand: toggle },
   'terminal-drop': { host: text, files: v.array(v.object({ name: text, text })) },
   'terminal-move': { host: text, from: text, note: text },
-  'editor-close': { editor: whole(), exit: whole() },
-  'channel-close': { channel: whole() },
+  'editor-close': { editor: integer(), exit: integer() },
+  'channel-close': { channel: integer() },
   time: {
     playing: toggle,
     speed: v.optional(finite),
@@ -39,18 +48,18 @@ const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
   view: { entry: text, view },
   'open-stop': {},
   'failure-test-stop': {},
-  drawn: { sequence: whole() },
+  drawn: { sequence: integer() },
 };
 
-const anyMessage = v.pipe(v.string(), v.parseJson(), tagged('type', MESSAGES));
+const anyMessage = v.pipe(v.string(), v.parseJson(), taggedUnion('type', MESSAGES));
 
-export type Reading =
+export type ParsedMessage =
   | { is: 'message'; message: PageMessage }
   /** A script in the page can make a call with wrong arguments; it gets an answer. */
   | { is: 'wrong-call'; id: number; reason: string }
   | { is: 'malformed' };
 
-export function readMessage(json: string): Reading {
+export function readMessage(json: string): ParsedMessage {
   const result = v.safeParse(anyMessage, json, { abortEarly: true });
   if (!result.success) return { is: 'malformed' };
   const message = result.output as PageMessage;

@@ -158,7 +158,7 @@ describe('following a swarm', () => {
   it('reads everything once, and emits no events for existing objects', () => {
     expect(swarm.snapshot().nodes.map(({ machine }) => machine)).toEqual(['m1', 'm2']);
     expect(swarm.snapshot().quorum).toMatchObject({ leader: 'm1', needed: 2 });
-    expect(swarm.here).toBe('m2');
+    expect(swarm.watchedHost).toBe('m2');
     expect([services(), tasks()]).toEqual([['web 1/1'], ['t1 running on m1']]);
     expect(told()).toEqual(['watch.began ']);
   });

@@ -8,7 +8,7 @@
 import { fieldsOf, idOf, inner, text } from '../../protocol/untrusted.ts';
 import { type DaemonClient, DaemonError } from './daemon-client.ts';
 import type { ManagerPool } from './manager-pool.ts';
-import { minorityIn, type Outage, outageOf } from './outage.ts';
+import { lostQuorumIn, type Outage, outageOf } from './outage.ts';
 import { readNetworks, readNode, readService, readTask, versionOf } from './swarm-rows.ts';
 import type { SwarmState } from './swarm-state.ts';
 import type { WallClock } from './wall-clock.ts';
@@ -151,7 +151,7 @@ export class Follower {
     if (connection !== this.#connection) return;
     const swarm = this.#swarm;
     swarm.setTime(this.#wall.now());
-    swarm.setHere(nodeId);
+    swarm.setWatchedNode(nodeId);
     swarm.setNodes(rowsOf(nodes, readNode));
     this.#planManagers();
     swarm.setNetworks(readNetworks(networks));
@@ -358,7 +358,7 @@ export class Follower {
     for (const row of rowsOf(nodes, readNode)) this.#swarm.putNode(row);
     this.#lastGoodAt = this.#wall.now();
     this.#planManagers();
-    const minority = minorityIn(nodes);
+    const minority = lostQuorumIn(nodes);
     if (minority) this.#lost(connection, minority);
   }
 

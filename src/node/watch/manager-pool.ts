@@ -6,7 +6,7 @@
 import { parseJson } from '../../lib/parse-json.ts';
 import { fieldsOf, idOf, inner, text } from '../../protocol/untrusted.ts';
 import { type DaemonClient, DaemonError } from './daemon-client.ts';
-import { minorityIn, type Outage, outageOf } from './outage.ts';
+import { lostQuorumIn, type Outage, outageOf } from './outage.ts';
 import type { WallClock } from './wall-clock.ts';
 
 export interface ManagerClient {
@@ -14,7 +14,7 @@ export interface ManagerClient {
   client: DaemonClient;
 }
 
-export interface Search {
+export interface SearchCallbacks {
   /** Tells whether a node is a manager of the watched swarm, as far as is known. */
   isManager(nodeId: string): boolean;
   /** Called with the most informative outage whenever a probe has failed. */
@@ -24,10 +24,10 @@ export interface Search {
 }
 
 /** A small request counts as hanging after this long, or after three times its usual time on a slow link. */
-const PATIENCE_MS = 2000;
+const HANG_TIMEOUT_MS = 2000;
 /** The first request also pays for a TLS or SSH handshake, on a link of unknown speed. */
-const FIRST_PATIENCE_MS = 5000;
-const LONGEST_PATIENCE_MS = 10_000;
+const FIRST_HANG_TIMEOUT_MS = 5000;
+const MAX_HANG_TIMEOUT_MS = 10_000;
 /** A manager that has answered within this time is not called unreachable merely because its next answer is late. */
 const SILENCE_MS = 20_000;
 /** A probe outlasts the daemon's own limit of 20 s, so that the daemon's error arrives. */
@@ -36,7 +36,7 @@ const MAX_PROBE_BYTES = 16 * 1024 * 1024;
 /** Probes overlap, because only a new request reveals that the manager has given up waiting for a leader. */
 const PROBE_PAUSE_MS = 2500;
 /** Probes of a daemon that is unreachable or refuses back off to this interval. */
-const LONGEST_PAUSE_MS = 10_000;
+const MAX_PROBE_PAUSE_MS = 10_000;
 /** The most informative cause first: a manager that answers knows more about the swarm than one that does not. */
 const CAUSES: readonly Outage['cause'][] = ['lost-quorum', 'no-leader', 'stalled', 'unreachable', 'refused'];
 const OTHER_SWARM: Outage = { cause: 'refused', reason: 'this manager belongs to another swarm' };
@@ -56,7 +56,7 @@ export class ManagerPool {
   readonly #verified = new Set<ManagerClient>();
   /** When each manager last answered a probe or a ping (Unix ms). */
   readonly #answeredAt = new Map<ManagerClient, number>();
-  #patience = FIRST_PATIENCE_MS;
+  #patience = FIRST_HANG_TIMEOUT_MS;
 
   /** Sends each request to the manager in use. A failed one is never repeated, because it may have had an effect. */
   readonly client: DaemonClient = {
@@ -85,18 +85,18 @@ export class ManagerPool {
 
   /** Times a small request to the manager in use. Call the result when it has ended. */
   timeRequest(onHang: (outage: Outage) => void): Cancel {
-    const begun = this.#wall.now();
+    const startedAt = this.#wall.now();
     // An answer from before this request does not show that the daemon is still there.
     this.#answeredAt.delete(this.#current);
     const cancel = this.#whenHanging(this.#current, onHang);
     return () => {
       cancel();
-      this.#noteLatency(begun);
+      this.#noteLatency(startedAt);
     };
   }
 
   /** Probes the managers until one can be used. `lost` is what went wrong with the one in use, which is tried last. */
-  search(lost: Outage | null, { isManager, onOutage, onFound }: Search): Cancel {
+  search(lost: Outage | null, { isManager, onOutage, onFound }: SearchCallbacks): Cancel {
     const first = lost ? this.#managers.indexOf(this.#current) + 1 : 0;
     const waiting = [...this.#managers.slice(first), ...this.#managers.slice(0, first)];
     const outages = new Map<ManagerClient, Outage>(lost ? [[this.#current, lost]] : []);
@@ -115,8 +115,8 @@ export class ManagerPool {
       if (!known || !isAnswering(outage) || rankOf(outage) <= rankOf(known)) outages.set(manager, outage);
       // At the start, nothing is wrong until every manager has been tried.
       if (!lost && outages.size < this.#managers.length) return;
-      const [worst, telling] = [...outages].reduce((a, b) => (rankOf(b[1]) < rankOf(a[1]) ? b : a));
-      onOutage(telling, worst.address);
+      const [worst, worstOutage] = [...outages].reduce((a, b) => (rankOf(b[1]) < rankOf(a[1]) ? b : a));
+      onOutage(worstOutage, worst.address);
     };
 
     const probe = (manager: ManagerClient, pause: number, isFirst: boolean) => {
@@ -133,7 +133,7 @@ export class ManagerPool {
         const wait = isAnswering(outage) ? PROBE_PAUSE_MS : pause;
         const cancelRetry = this.#wall.later(() => {
           running.delete(cancelRetry);
-          probe(manager, Math.min(LONGEST_PAUSE_MS, wait * 2), false);
+          probe(manager, Math.min(MAX_PROBE_PAUSE_MS, wait * 2), false);
         }, wait);
         running.add(cancelRetry);
         if (isFirst) probeNext();
@@ -148,13 +148,13 @@ export class ManagerPool {
       };
       running.add(cancel);
       void nodes.body
-        .then((body) => minorityIn(parseJson(body)), failureOf)
+        .then((body) => lostQuorumIn(parseJson(body)), failureOf)
         .then(async (outage) => {
           if (isOver) return;
           // Without a leader, a manager does not name its swarm, but it still names its node.
           const needsIdentity = !outage || (lacksLeader(outage) && this.#isUnverified(manager));
           if (!needsIdentity) return fail(outage);
-          const begun = this.#wall.now();
+          const startedAt = this.#wall.now();
           const info = inner(fieldsOf(await manager.client.get('/info')), 'Swarm');
           if (isOver) return;
           const nodeId = idOf(info, 'NodeID');
@@ -163,7 +163,7 @@ export class ManagerPool {
           const clusterId = idOf(inner(info, 'Cluster'));
           if (clusterId === null && error !== '') return fail({ cause: 'stalled', reason: error });
           if (!this.#admit(manager, clusterId)) return fail(OTHER_SWARM);
-          this.#noteLatency(begun);
+          this.#noteLatency(startedAt);
           stop();
           onFound(nodeId);
         })
@@ -203,14 +203,14 @@ export class ManagerPool {
     return this.#current.client;
   }
 
-  #noteLatency(begun: number): void {
-    this.#patience = Math.min(LONGEST_PATIENCE_MS, Math.max(PATIENCE_MS, 3 * (this.#wall.now() - begun)));
+  #noteLatency(startedAt: number): void {
+    this.#patience = Math.min(MAX_HANG_TIMEOUT_MS, Math.max(HANG_TIMEOUT_MS, 3 * (this.#wall.now() - startedAt)));
   }
 
   /** Calls back unless cancelled in time. A ping at half time tells a stalled swarm from an unreachable daemon. */
   #whenHanging(manager: ManagerClient, onHang: (outage: Outage) => void): Cancel {
     // A manager that has not been used yet probably takes as long to log in as the others.
-    const patience = this.#patience + Math.max(...this.#managers.map(({ client }) => client.loginMs?.() ?? 0));
+    const timeoutMs = this.#patience + Math.max(...this.#managers.map(({ client }) => client.loginMs?.() ?? 0));
     let failure: Outage | null = null;
     const cancelHalf = this.#wall.later(() => {
       // The ping is never cancelled: that would end a login whose connection the next request can use.
@@ -220,9 +220,9 @@ export class ManagerPool {
     }, this.#patience / 2);
     const cancelEnd = this.#wall.later(() => {
       const silentMs = this.#wall.now() - (this.#answeredAt.get(manager) ?? Number.NEGATIVE_INFINITY);
-      const silence: Outage = { cause: 'unreachable', reason: `no answer for ${Math.round(patience / 1000)} s` };
+      const silence: Outage = { cause: 'unreachable', reason: `no answer for ${Math.round(timeoutMs / 1000)} s` };
       onHang(failure ?? (silentMs < SILENCE_MS ? STALLED : silence));
-    }, patience);
+    }, timeoutMs);
     return () => {
       cancelHalf();
       cancelEnd();

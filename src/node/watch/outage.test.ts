@@ -351,7 +351,7 @@ describe('several managers', () => {
       first.mode = mode;
       second.services = [service('web', 2)];
       await pass(6000);
-      expect([stale(), swarm.here, swarm.snapshot().services[0]?.desired]).toEqual([null, 'm2', 2]);
+      expect([stale(), swarm.watchedHost, swarm.snapshot().services[0]?.desired]).toEqual([null, 'm2', 2]);
       expect(await commanded()).toMatchObject({ Name: 'm2' });
     },
   );
@@ -360,7 +360,7 @@ describe('several managers', () => {
     const [first, second] = [new FakeDaemon('m1'), new FakeDaemon('m2')];
     first.mode = 'off';
     const { swarm } = await watch(first, second);
-    expect([swarm.here, swarm.takeEvents().map(({ kind }) => kind)]).toEqual(['m2', ['watch.began']]);
+    expect([swarm.watchedHost, swarm.takeEvents().map(({ kind }) => kind)]).toEqual(['m2', ['watch.began']]);
   });
 
   it('report the missing leader that a survivor sees, rather than the dead daemon', async () => {

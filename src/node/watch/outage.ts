@@ -22,7 +22,7 @@ export function outageOf({ status, message: reason }: DaemonError): Outage {
 }
 
 /** Detects a lost quorum in a list of nodes. A leader without a majority answers reads until it steps down. */
-export function minorityIn(nodes: unknown): Outage | null {
+export function lostQuorumIn(nodes: unknown): Outage | null {
   const members = (Array.isArray(nodes) ? nodes : [])
     .map((node) => text(inner(fieldsOf(node), 'ManagerStatus'), 'Reachability'))
     .filter((reachability) => reachability === 'reachable' || reachability === 'unreachable');

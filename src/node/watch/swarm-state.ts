@@ -5,7 +5,7 @@
  * service.
  */
 
-import { Diagnosis, type Verdict } from '../../diagnosis/diagnosis.ts';
+import { Diagnosis, type DiagnosisResult } from '../../diagnosis/diagnosis.ts';
 import { OutageLog } from '../../diagnosis/outage-log.ts';
 import { HuePicker } from '../../lib/hue-picker.ts';
 import { keep, keepList } from '../../lib/keep-rows.ts';
@@ -79,7 +79,7 @@ export class SwarmState {
   #here: string | null = null;
   readonly #diagnosis = new Diagnosis();
   /** The diagnosis as of the last delta. */
-  #verdict: Verdict = { findings: [], story: null, pacing: null };
+  #verdict: DiagnosisResult = { findings: [], story: null, pacing: null };
   /** The swarm at the latest delta. */
   #taken: Snapshot;
 
@@ -121,12 +121,12 @@ export class SwarmState {
   }
 
   /** Sets the node through which commands reach the swarm. */
-  setHere(nodeId: string | null): void {
+  setWatchedNode(nodeId: string | null): void {
     this.#here = nodeId;
   }
 
   /** The host name of the watched daemon. Null until it has answered. */
-  get here(): string | null {
+  get watchedHost(): string | null {
     return this.#nodes.get(this.#here ?? '')?.machine.name ?? null;
   }
 
@@ -204,7 +204,7 @@ export class SwarmState {
     const known = this.#services.get(id);
     if (!known) return;
     this.#services.delete(id);
-    this.#hues.keep((other) => other !== id);
+    this.#hues.retainOnly((other) => other !== id);
     known.lastEvent = this.#emit('service.removed', [`service:${id}`], 0, { name: known.view.name });
     this.setTasks(id, []);
   }
@@ -392,10 +392,10 @@ export class SwarmState {
     const wanted = tasks.filter(
       ({ view }) => view.desiredState === 'running' || view.desiredState === 'complete',
     ).length;
-    const left = slotsLeft(tasks);
-    const failed = slotsFailed(tasks);
+    const left = countUnrestartedSlots(tasks);
+    const failed = countFailedSlots(tasks);
     const running = tasks.filter(({ view }) => view.state === 'running');
-    const unfit = tasks.filter(({ view }) => isUnfit(view)).length;
+    const unfit = tasks.filter(({ view }) => isUnschedulable(view)).length;
     const starting = tasks.filter(({ view }) => isStarting(view)).length;
     return {
       ...row.view,
@@ -453,16 +453,20 @@ export class SwarmState {
       this.#emit('node.joined', refs, 0, { hostname, role: node.role });
       return;
     }
-    const was = old.node;
-    if (was.state !== node.state)
-      this.#emit('node.state', refs, 0, { hostname, state: node.state, from: was.state, message: node.message });
-    if (was.availability !== node.availability)
-      this.#emit('node.availability', refs, 0, { hostname, availability: node.availability, from: was.availability });
-    if (was.role !== node.role)
-      this.#emit('node.role', refs, 0, { hostname, role: node.role, from: was.role, to: node.role });
-    const labels = entryChanges(was.labels, node.labels);
+    const previous = old.node;
+    if (previous.state !== node.state)
+      this.#emit('node.state', refs, 0, { hostname, state: node.state, from: previous.state, message: node.message });
+    if (previous.availability !== node.availability)
+      this.#emit('node.availability', refs, 0, {
+        hostname,
+        availability: node.availability,
+        from: previous.availability,
+      });
+    if (previous.role !== node.role)
+      this.#emit('node.role', refs, 0, { hostname, role: node.role, from: previous.role, to: node.role });
+    const labels = entryChanges(previous.labels, node.labels);
     if (labels) this.#emit('node.updated', refs, 0, { hostname, labels });
-    if (!was.manager?.leader && node.manager?.leader)
+    if (!previous.manager?.leader && node.manager?.leader)
       this.#emit('manager.leader.started', refs, 0, {
         hostname,
         ...(this.#leaderId && { predecessor: this.#leaderId }),
@@ -473,7 +477,7 @@ export class SwarmState {
     const refs: ObjectRef[] = [`service:${next.row.id}`];
     const { name, image, updateStatus } = next.view;
     const status = updateStatus?.state;
-    const was = old?.view.updateStatus?.state;
+    const previous = old?.view.updateStatus?.state;
     if (!old) next.lastEvent = this.#emit('service.created', refs, 0, { name, image, mode: next.view.mode });
     else if (old.row.spec.digest !== next.row.spec.digest)
       next.lastEvent = this.#emit('service.updated', refs, 0, {
@@ -483,7 +487,7 @@ export class SwarmState {
       });
     const { startedAt, completedAt } = next.row.update;
     // A short update can be over before it is read, and then differs from the previous one only in its start time.
-    if (updateStatus && (status !== was || old?.row.update.startedAt !== startedAt))
+    if (updateStatus && (status !== previous || old?.row.update.startedAt !== startedAt))
       next.lastEvent = this.#emit('service.update-status', refs, next.lastEvent, {
         service: name,
         state: updateStatus.state as UpdateStateName,
@@ -501,16 +505,16 @@ export class SwarmState {
   ): void {
     const { view } = next;
     const refs = taskRefs(view);
-    const facts = { service: view.serviceName, slot: view.slot, hostname: view.machine };
+    const payload = { service: view.serviceName, slot: view.slot, hostname: view.machine };
     if (!old) {
       const before = [...tasks.values()].filter(({ view: other }) => other.successor === view.id);
       const cause = Math.max(0, service?.lastEvent ?? 0, ...before.map(({ lastEvent }) => lastEvent));
-      next.lastEvent = this.#emit('task.created', refs, cause, { ...facts, desired: view.desiredState });
+      next.lastEvent = this.#emit('task.created', refs, cause, { ...payload, desired: view.desiredState });
     }
     if (old && old.view.desiredState !== view.desiredState) {
       const cause = Math.max(service?.lastEvent ?? 0, next.lastEvent);
       next.lastEvent = this.#emit('task.desired', refs, cause, {
-        ...facts,
+        ...payload,
         desired: view.desiredState,
         to: view.desiredState,
         from: old.view.desiredState,
@@ -545,7 +549,7 @@ const names = new Intl.Collator('en', { numeric: true });
 const byName = (a: NodeRow, b: NodeRow): number => names.compare(a.hostname, b.hostname);
 
 /** Counts the slots whose task has ended by itself, and whose restart policy allows no replacement. */
-function slotsLeft(tasks: readonly KnownTask[]): number {
+function countUnrestartedSlots(tasks: readonly KnownTask[]): number {
   const left = new Set<string>();
   // Only the latest task counts: an earlier failure says nothing about a slot whose node was then lost or drained.
   for (const { row, view } of [...tasks].sort((a, b) => a.view.since - b.view.since)) {
@@ -558,7 +562,7 @@ function slotsLeft(tasks: readonly KnownTask[]): number {
 }
 
 /** Counts the slots whose last started task has failed or was rejected, and in which none has run since. */
-function slotsFailed(tasks: readonly KnownTask[]): number {
+function countFailedSlots(tasks: readonly KnownTask[]): number {
   const failed = new Set<string>();
   for (const { row, view } of [...tasks].sort((a, b) => a.view.since - b.view.since)) {
     if (view.state === 'failed' || view.state === 'rejected') failed.add(slotOf(row));
@@ -572,7 +576,7 @@ const endedItself: ReadonlySet<string> = new Set(['complete', 'failed', 'rejecte
 /** A node in the state `unknown` counts as live, because every node has that state for a moment after an election. */
 const isLive = (known: KnownNode | undefined): boolean => known !== undefined && known.node.state !== 'down';
 
-const isUnfit = ({ state, desiredState, err }: TaskView): boolean =>
+const isUnschedulable = ({ state, desiredState, err }: TaskView): boolean =>
   state === 'pending' && err !== '' && !ENDED_STATES.has(desiredState);
 
 const rowOf = ({ row }: KnownTask): TaskRow => row;

@@ -44,7 +44,7 @@ function watched(allowWrite = false) {
   timers = [];
   const swarm = new SwarmState(now);
   swarm.setNodes([node('ready')]);
-  swarm.setHere('n1');
+  swarm.setWatchedNode('n1');
   swarm.setServices([readService({ ID: 's1', Spec: { Name: 'web', Mode: { Replicated: { Replicas: 1 } } } })!]);
   swarm.firstReadingDone();
   const session = new WatchSession({ swarm, daemon, wall, allowWrite, title: 'unix:///sock' });
@@ -169,7 +169,7 @@ describe('a page that watches', () => {
     const output = () => said.map((one) => (one.type === 'terminal-output' ? one.data : '')).join('');
     page.receive({ type: 'terminal-input', host: 'm1', data: 'docker no' });
     swarm.putNode(readNode({ ID: 'n2', Spec: { Role: 'manager' }, Description: { Hostname: 'm2' } })!);
-    swarm.setHere('n2');
+    swarm.setWatchedNode('n2');
     change(100, 'starting');
     change(100, 'running');
     expect(output().match(/Commands now go to .*\./g)).toEqual(['Commands now go to the manager m2.']);

@@ -134,7 +134,7 @@ export class WatchSession {
 }
 
 /** Commands go to the daemon that is watched: the terminal is that of its machine. */
-const terminalHost = (swarm: SwarmState): string => swarm.here ?? 'manager';
+const terminalHost = (swarm: SwarmState): string => swarm.watchedHost ?? 'manager';
 
 class WatchPage {
   readonly #options: WatchOptions;

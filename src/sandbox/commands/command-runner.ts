@@ -31,7 +31,7 @@ import { withExamples, withoutExamples } from './example-disk.ts';
 import { git } from './git-command.ts';
 import { help, undo } from './help-command.ts';
 import { FilesWithNamespaces } from './namespace-files.ts';
-import type { ShellRoute } from './shell-route.ts';
+import type { ShellInterceptor } from './shell-route.ts';
 
 /** Programs on top of the shell's own. */
 export const programs: ReadonlyMap<string, Program> = new Map([
@@ -85,7 +85,7 @@ export class CommandRunner {
   /** One list shared by all hosts. Hosts that are created later are appended. */
   readonly #machines: Machine[] = [];
   /** The same list, as the shells of each route see it. */
-  readonly #routedMachines = new Map<ShellRoute, Machine[]>();
+  readonly #routedMachines = new Map<ShellInterceptor, Machine[]>();
   /** The machines of the last snapshot that `#adoptMachines` has seen. */
   #adopted: Snapshot['machines'] | null = null;
   /** Called when a program has changed a node's power or daemon. */
@@ -175,7 +175,7 @@ export class CommandRunner {
       get machines() {
         return machines();
       },
-      createMachine: (order) => this.createMachine(order),
+      createMachine: (machineRequest) => this.createMachine(machineRequest),
     });
   }
 
@@ -289,15 +289,15 @@ export class CommandRunner {
   }
 
   /**
-   * Creates a separate shell on a host, so that terminals do not share variables. It starts as a copy of `like`, if
+   * Creates a separate shell on a host, so that terminals do not share variables. It starts as a copy of `template`, if
    * given.
    */
-  createShell(host: string, like?: Shell, route?: ShellRoute): Shell | null {
+  createShell(host: string, template?: Shell, route?: ShellInterceptor): Shell | null {
     const context = this.host(host);
-    return context ? new Shell(route ? this.#routed(context, route) : context, programs, like) : null;
+    return context ? new Shell(route ? this.#routed(context, route) : context, programs, template) : null;
   }
 
-  #routed(context: HostContext, route: ShellRoute): HostContext {
+  #routed(context: HostContext, route: ShellInterceptor): HostContext {
     const { name, api, network, clock } = context;
     return {
       ...context,
@@ -322,7 +322,7 @@ export class CommandRunner {
   }
 
   /** Describes a node for `docker-machine`. */
-  #machine(name: string, address: string, route?: ShellRoute): Machine {
+  #machine(name: string, address: string, route?: ShellInterceptor): Machine {
     const { driver } = this;
     const act = (fault: Fault): string | null => {
       const result = driver.fault(fault);
@@ -372,7 +372,7 @@ export class CommandRunner {
     };
   }
 
-  #newShell(host: string, route?: ShellRoute): Shell {
+  #newShell(host: string, route?: ShellInterceptor): Shell {
     const shell = this.createShell(host, undefined, route);
     if (!shell) throw new Error(`no host is named ${host}`);
     return shell;
@@ -442,15 +442,15 @@ export class CommandRunner {
 
 function networkOf({ machines, links = [] }: Snapshot, name: string): MachineNetwork {
   const own = links.filter(({ from, to }) => from === name || to === name);
-  const far = (isIncoming: boolean): { name: string; address: string }[] =>
+  const cutPeers = (isIncoming: boolean): { name: string; address: string }[] =>
     machines.filter((other) =>
       own.some(({ from, to, cut }) => cut && (isIncoming ? from : to) === other.name && other.name !== name),
     );
   const sent = own.filter(({ from }) => from === name);
   return {
     closedPorts: machines.find((machine) => machine.name === name)?.closedPorts ?? [],
-    cutFrom: far(true),
-    cutTo: far(false),
+    cutFrom: cutPeers(true),
+    cutTo: cutPeers(false),
     quality: {
       delayMs: Math.max(defaultLink.delayMs, ...sent.map(({ delayMs }) => delayMs)),
       loss: Math.max(0, ...sent.map(({ loss }) => loss)),

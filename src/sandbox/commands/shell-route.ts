@@ -6,7 +6,7 @@ import type { NetworkClient } from '../../protocol/network-call.ts';
  * Lets a terminal intercept its shell's access to the simulation, also on the hosts that the shell logs in to. Each
  * method gets the object that acts on the live simulation, and returns the one that the shell uses instead.
  */
-export interface ShellRoute {
+export interface ShellInterceptor {
   client(host: string, live: ApiClient): ApiClient;
   network(host: string, live: NetworkClient): NetworkClient;
   clock(host: string, live: VirtualClock): VirtualClock;
@@ -15,7 +15,7 @@ export interface ShellRoute {
 }
 
 /** Returns the route with a listener for `CommandFact`s. Without a route, everything goes to the live simulation. */
-export function reportingTo(report: (fact: CommandFact) => void, route?: ShellRoute): ShellRoute {
+export function withFactListener(report: (fact: CommandFact) => void, route?: ShellInterceptor): ShellInterceptor {
   return {
     client: (host, live) => route?.client(host, live) ?? live,
     network: (host, live) => route?.network(host, live) ?? live,

@@ -2,8 +2,9 @@
  * Records a branch's beats (`protocol/beat.ts`), the spans with one caption each, while its time passes. The times at
  * which it samples the cluster follow from the simulation alone, so playing, advancing and opening a link agree.
  */
+
+import type { SelectedStory } from '../../diagnosis/select-story.ts';
 import { stepSpan } from '../../diagnosis/stories/step-span.ts';
-import type { Told } from '../../diagnosis/tell.ts';
 import type { Observer } from '../../engine/cluster.ts';
 import { deepEqual } from '../../lib/deep-equal.ts';
 import { type Beat, type BeatStory, NO_BEATS } from '../../protocol/beat.ts';
@@ -15,11 +16,11 @@ import { beatStoryOf } from './beat-story.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 /** A story's phase can end without an event, so the cluster is sampled this often while one is in progress. */
-const PERIOD = { usual: 1_000_000, large: 5_000_000 } as const;
+const SAMPLE_PERIOD = { usual: 1_000_000, large: 5_000_000 } as const;
 /** A sample costs a snapshot, so each kind of event gets only this many after an input: fewer in a larger cluster. */
-const LOOKS = { least: 3, most: 60, timesSize: 4000 } as const;
+const SAMPLE_BUDGET = { least: 3, most: 60, timesSize: 4000 } as const;
 /** A kind of event that has not occurred for this long gets a new budget of samples. */
-const QUIET: Micros = 30_000_000;
+const BUDGET_RESET_TIME: Micros = 30_000_000;
 /** Beyond this number, the older half is forgotten. */
 const MAX_BEATS = 4000;
 
@@ -47,13 +48,16 @@ export class BeatLog implements Observer {
     const { kind, at } = event;
     if (kind === 'input.fault' || kind === 'input.request') this.#kinds.clear();
     if (this.dueAt <= at || !concernsStories(event, Boolean(this.#beats.at(-1)?.story))) return;
-    let own = this.#kinds.get(kind);
-    if (!own || at - own.seenAt > QUIET) {
-      const looksLeft = Math.max(LOOKS.least, Math.min(LOOKS.most, LOOKS.timesSize / this.#world.size));
-      this.#kinds.set(kind, (own = { looksLeft, seenAt: at }));
+    let budget = this.#kinds.get(kind);
+    if (!budget || at - budget.seenAt > BUDGET_RESET_TIME) {
+      const looksLeft = Math.max(
+        SAMPLE_BUDGET.least,
+        Math.min(SAMPLE_BUDGET.most, SAMPLE_BUDGET.timesSize / this.#world.size),
+      );
+      this.#kinds.set(kind, (budget = { looksLeft, seenAt: at }));
     }
-    own.seenAt = at;
-    if (own.looksLeft-- > 0) this.dueAt = at;
+    budget.seenAt = at;
+    if (budget.looksLeft-- > 0) this.dueAt = at;
   }
 
   noteHighlight({ topic }: Highlight): void {
@@ -69,20 +73,21 @@ export class BeatLog implements Observer {
     const world = this.#world;
     const snapshot = world.snapshot();
     const { now } = snapshot;
-    const told = diagnose(world, snapshot);
+    const diagnosed = diagnose(world, snapshot);
     const highlights = snapshot.highlights?.filter(({ topic }) => !isOfLog(topic)) ?? [];
-    const story = beatStoryOf(told);
-    this.#put(now, story, highlights, told);
+    const story = beatStoryOf(diagnosed);
+    this.#put(now, story, highlights, diagnosed);
     const ends = highlights.map(({ until }) => until);
-    if (story) ends.push(told.pacing?.until ?? NEVER, now + (world.isLarge ? PERIOD.large : PERIOD.usual));
+    if (story)
+      ends.push(diagnosed.pacing?.until ?? NEVER, now + (world.isLarge ? SAMPLE_PERIOD.large : SAMPLE_PERIOD.usual));
     return Math.min(...ends.filter((end) => end > now).map(Math.ceil));
   }
 
-  #put(now: Micros, story: BeatStory | null, highlights: readonly Highlight[], told: Told): void {
+  #put(now: Micros, story: BeatStory | null, highlights: readonly Highlight[], diagnosed: SelectedStory): void {
     const last = this.#beats.at(-1);
     const settled = last?.at === now ? this.#beats.slice(0, -1) : this.#beats;
     const next = beatAfter(settled.at(-1), now, story, highlights);
-    const lasted = next && story?.step !== settled.at(-1)?.story?.step && this.#lastStepDuration(settled, told);
+    const lasted = next && story?.step !== settled.at(-1)?.story?.step && this.#lastStepDuration(settled, diagnosed);
     const beat = lasted ? { ...next, lasted } : next;
     if (!beat) this.#beats = settled;
     else if (!deepEqual(beat, last))
@@ -90,7 +95,7 @@ export class BeatLog implements Observer {
   }
 
   /** Returns how long the previous step took, or null if another story has cut it off or it is shown a second time. */
-  #lastStepDuration(beats: readonly Beat[], { story }: Told): Micros | null {
+  #lastStepDuration(beats: readonly Beat[], { story }: SelectedStory): Micros | null {
     const last = beats.at(-1)?.story;
     if (!last || last.trigger !== story?.trigger || last.step === 'takeover') return null;
     const span = stepSpan(story, last.step, (id) => this.#world.event(id));

@@ -1,11 +1,11 @@
 /** Reduces a story in progress (`protocol/story.ts`) to the few fields that the time bar stores with each beat. */
-import type { Told } from '../../diagnosis/tell.ts';
+import type { SelectedStory } from '../../diagnosis/select-story.ts';
 import type { BeatStory, ChapterStep } from '../../protocol/beat.ts';
 import { currentOf, type StoryPart, type StoryView, subjectsOf, viewOfPart } from '../../protocol/story.ts';
 
-type Position = Pick<BeatStory, 'step' | 'namedAs' | 'coming'>;
+type StoryPosition = Pick<BeatStory, 'step' | 'namedAs' | 'coming'>;
 
-export function beatStoryOf({ story, pacing }: Told): BeatStory | null {
+export function beatStoryOf({ story, pacing }: SelectedStory): BeatStory | null {
   if (!story || story.phase.is === 'recap') return null;
   const current = currentOf(story);
   const { trigger, nodes, phase } = current;
@@ -20,25 +20,30 @@ export function beatStoryOf({ story, pacing }: Told): BeatStory | null {
   };
 }
 
-function positionOf(story: StoryView): Position {
+function positionOf(story: StoryView): StoryPosition {
   const { phase } = story;
   const steps = story.steps.flatMap((step): ChapterStep[] => (step === 'election' ? [step, 'takeover'] : [step]));
-  const told = story.steps[story.step]!;
-  const step = told === 'election' && (phase.is === 'majority' || phase.is === 'unknown-nodes') ? 'takeover' : told;
+  const storyStep = story.steps[story.step]!;
+  const step =
+    storyStep === 'election' && (phase.is === 'majority' || phase.is === 'unknown-nodes') ? 'takeover' : storyStep;
   const waiting = step === 'down' && phase.is === 'heartbeats' && { namedAs: phase.is };
   return { step, ...waiting, coming: steps.slice(steps.indexOf(step) + 1) };
 }
 
-const nameOf = ({ step, namedAs }: Position): ChapterStep => namedAs ?? step;
+const nameOf = ({ step, namedAs }: StoryPosition): ChapterStep => namedAs ?? step;
 
-function jointOf(story: StoryView, parts: readonly StoryPart[], current: Position): NonNullable<BeatStory['joint']> {
+function jointOf(
+  story: StoryView,
+  parts: readonly StoryPart[],
+  current: StoryPosition,
+): NonNullable<BeatStory['joint']> {
   const all = parts.map((part) => {
     const view = viewOfPart(story, part);
     return { trigger: part.trigger, names: subjectsOf(part.actions), position: view && positionOf(view) };
   });
-  const alike = all.filter(({ position }) => position && nameOf(position) === nameOf(current));
+  const atSameStep = all.filter(({ position }) => position && nameOf(position) === nameOf(current));
   return {
-    names: [...new Set(alike.flatMap(({ names }) => names))],
+    names: [...new Set(atSameStep.flatMap(({ names }) => names))],
     parts: all.map(({ trigger, names, position }) => ({ trigger, names, coming: position?.coming ?? [] })),
   };
 }

@@ -10,7 +10,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import { TimeTravel } from '../history/time-travel.ts';
-import { markedStart } from '../saved/marked-start.ts';
+import { withLegacyFlags } from '../saved/legacy-flags.ts';
 import { branchesOf } from '../saved/saved-branches.ts';
 import { InvalidSessionError, positionOf, type SavedSession } from '../saved/saved-session.ts';
 import type { SandboxPlatform } from '../simulation/platform.ts';
@@ -35,7 +35,7 @@ export async function replaySavedSession(
   platform: SandboxPlatform,
   onProgress: OnProgress,
 ): Promise<OpenedSession> {
-  const session = { ...saved, start: markedStart(saved) };
+  const session = { ...saved, start: withLegacyFlags(saved) };
   try {
     const exact = await replayExactly(session, platform, onProgress);
     if (exact) return exact;

@@ -10,9 +10,9 @@ import type { World } from '../simulation/world.ts';
 import { inputSchema } from './session-schema.ts';
 
 /** The replay of a copy cannot be cancelled, so it may not last longer than this. A request gives up much earlier. */
-const LONGEST_COPY: Micros = 600_000_000;
+const MAX_COPY_DURATION: Micros = 600_000_000;
 /** The kinds of input that a terminal can cause on a copy, where it only opens connections. */
-const KINDS: readonly string[] = ['abandon', 'steer', 'connect', 'disconnect'];
+const ALLOWED_INPUTS: readonly string[] = ['abandon', 'steer', 'connect', 'disconnect'];
 
 const copySchema = v.object({ inputs: v.pipe(v.array(inputSchema), v.maxLength(MAX_INPUTS)), end: v.number() });
 
@@ -21,7 +21,8 @@ export function readSavedCopy(copy: unknown, original: World): RecordedRun | nul
   if (!v.is(copySchema, copy)) return null;
   const { inputs, end } = copy;
   const isInOrder = inputs.every(({ at }, index) => at >= (inputs[index - 1]?.at ?? original.now) && at <= end);
-  if (!isInOrder || end > original.now + LONGEST_COPY || inputs.some(({ kind }) => !KINDS.includes(kind))) return null;
+  if (!isInOrder || end > original.now + MAX_COPY_DURATION || inputs.some(({ kind }) => !ALLOWED_INPUTS.includes(kind)))
+    return null;
   const checkpoint = original.checkpoint();
   return recordedRun(inputs as RecordedInput[], end, () => ({ checkpoint, inputs: 0 }));
 }

@@ -1,5 +1,5 @@
 /** Keeps one diagnosis for each simulation. A replay of the past is a simulation of its own, so it rebuilds one from its trace. */
-import { Diagnosis, type Verdict } from '../../diagnosis/diagnosis.ts';
+import { Diagnosis, type DiagnosisResult } from '../../diagnosis/diagnosis.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { World } from './world.ts';
@@ -15,7 +15,7 @@ export function noteEvents(world: Source, events: readonly TraceEvent[]): void {
 }
 
 /** `snapshot` must be of the simulation's present moment. */
-export function diagnose(world: Source, snapshot: Snapshot): Verdict {
+export function diagnose(world: Source, snapshot: Snapshot): DiagnosisResult {
   let diagnosis = diagnoses.get(world);
   if (!diagnosis || !catchUp(diagnosis, world)) {
     diagnosis = new Diagnosis({

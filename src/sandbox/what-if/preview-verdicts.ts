@@ -1,7 +1,7 @@
 /** Describes what a command would change: quorum and leadership, nodes, services, containers and volumes. */
 
 import { plural, t } from '@lingui/core/macro';
-import { listOf } from '../../diagnosis/words/wording.ts';
+import { shortList } from '../../diagnosis/words/wording.ts';
 import type { PreviewVerdict } from '../../protocol/preview.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import { confirmedCounts, isAlive } from '../../protocol/really-running.ts';
@@ -121,7 +121,7 @@ function ofMembers(before: Snapshot, after: Snapshot): PreviewVerdict[] {
     (name) =>
       !members(after).includes(name) && after.nodes.some(({ machine, role }) => machine === name && role === 'manager'),
   );
-  const names = listOf(dropped);
+  const names = shortList(dropped);
   return names ? [grave(t`${names} would be dropped from the Raft group.`)] : [];
 }
 

@@ -18,14 +18,14 @@ import { homePath, type StackPlaces } from './stack-places.ts';
 import { startPlan } from './start-plan.ts';
 import { readSubjects, type Subject } from './subjects.ts';
 
-export interface Setting {
+export interface TestSettings {
   criteria: Criteria;
   start: Start;
   places: StackPlaces;
   maxOutage: number;
 }
 
-export interface Baseline extends Setting {
+export interface Baseline extends TestSettings {
   copy(): Trial;
   snapshot: Snapshot;
   /** The nodes that are Ready. */
@@ -49,17 +49,17 @@ export interface Baseline extends Setting {
 const SLOW_START = 120 * SECOND;
 
 /** Throws `CallError` if the cluster cannot be tested. */
-export async function prepare(trial: Trial, setting: Setting): Promise<Baseline> {
+export async function prepareBaseline(trial: Trial, setting: TestSettings): Promise<Baseline> {
   const { start, places, criteria } = setting;
   const { world } = trial;
-  dismissVisitors(trial);
+  downgradeVisitors(trial);
   stopWebClients(trial);
   const earlier = world.snapshot();
-  const look = observer(trial, { plan: startPlan(), judges: () => true, loads: new Map(), earlier, criteria });
+  const checkSettled = observer(trial, { plan: startPlan(), judges: () => true, loads: new Map(), earlier, criteria });
   let settled = null;
   while (!settled) {
     await trial.advance(STEP);
-    settled = look(world.snapshot());
+    settled = checkSettled(world.snapshot());
   }
   if (!world.snapshot().quorum?.leader)
     throw new CallError(
@@ -77,7 +77,7 @@ export async function prepare(trial: Trial, setting: Setting): Promise<Baseline>
     throw new CallError(t`No task keeps running, so there is nothing to test.`);
   // A fault in the network can spare a probe and fail the requests after it.
   const isFaulty = diagnose(world, snapshot).findings.some(
-    ({ code }) => TRAITS[code].aspect === 'firewall' || TRAITS[code].aspect === 'link',
+    ({ code }) => TRAITS[code].category === 'firewall' || TRAITS[code].category === 'link',
   );
   return {
     ...setting,
@@ -97,7 +97,7 @@ export async function prepare(trial: Trial, setting: Setting): Promise<Baseline>
 }
 
 /** Visitors write data and call further services, so they become plain clients, as in a cluster that never had any. */
-function dismissVisitors(trial: Trial): void {
+function downgradeVisitors(trial: Trial): void {
   const { visitors, network } = trial.world.snapshot();
   const load = network?.loads.find(({ ambient }) => ambient);
   if (load && visitors?.mode === 'visiting') trial.startLoad(ambientOrder(load.perSecond, load.timeout / 1000, false));
@@ -112,7 +112,7 @@ function stopWebClients(trial: Trial): void {
 /**
  * Finds the routes, waiting if that makes more work. Without a health check, a task runs before its program listens.
  */
-async function awaitRoutes(trial: Trial, setting: Setting): Promise<Route[]> {
+async function awaitRoutes(trial: Trial, setting: TestSettings): Promise<Route[]> {
   const { start, criteria } = setting;
   const files = Object.values(start.files ?? {});
   const copy = trial.freeze();

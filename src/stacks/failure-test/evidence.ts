@@ -1,5 +1,5 @@
 /** The observations of one experiment of the failure test, and the helpers that turn them into explained failures. */
-import { hintFor, preventionOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { findingTextOf, hintFor, preventionOf } from '../../diagnosis/findings/finding-words.ts';
 import { causeOf } from '../../diagnosis/findings/relations.ts';
 import { type Prevention, sentences } from '../../diagnosis/words/findings/words.ts';
 import type { Failure } from '../../protocol/failure-test.ts';
@@ -24,12 +24,14 @@ export interface Evidence extends Observation {
 export type Explanation = Pick<Failure, 'cause' | 'finding'> & Prevention;
 
 /** `remedy` is the advice for the case that `remedies/changes.ts` has no change to try. */
-type Parts = Pick<Failure, 'is' | 'problem' | 'symptom' | 'cause'> & Partial<Failure> & Pick<Prevention, 'setting'>;
+type FailureFields = Pick<Failure, 'is' | 'problem' | 'symptom' | 'cause'> &
+  Partial<Failure> &
+  Pick<Prevention, 'setting'>;
 
 export function failure(
   { service }: Pick<Subject, 'service'>,
   { baseline }: Evidence,
-  { setting, ...parts }: Parts,
+  { setting, ...parts }: FailureFields,
 ): Failure {
   const place = setting && baseline.places.placeOf(service.name, setting);
   return { service: service.name, callers: [], remedy: '', finding: null, restsOn: [], place, ...parts };
@@ -40,24 +42,24 @@ export function findingAbout(id: string, codes: readonly FindingCode[], { findin
   return codes.flatMap((wanted) => relevant.filter(({ code }) => code === wanted))[0];
 }
 
-export function explain(
+export function explainFinding(
   finding: Finding | undefined,
   { findings, plan }: Evidence,
   isUpdate = false,
 ): Explanation | null {
   if (!finding) return null;
   const all = findings();
-  const { symptom, cause, details, remedy: own } = wordsOf(finding, all);
+  const { symptom, cause, details, remedy: ownRemedy } = findingTextOf(finding, all);
   // An effect leaves the remedy to its cause.
-  const behind = causeOf(finding, all);
+  const causeFinding = causeOf(finding, all);
   const hint = hintFor(finding, all);
-  const likely = hint && wordsOf(hint, all);
-  const remedy = likely?.remedy || own || (behind ? wordsOf(behind, all).remedy : '');
+  const hintText = hint && findingTextOf(hint, all);
+  const remedy = hintText?.remedy || ownRemedy || (causeFinding ? findingTextOf(causeFinding, all).remedy : '');
   // Before anything has failed, there is nothing to prevent.
   const prevention = preventionOf(finding, isUpdate);
   return {
     finding: finding.code,
-    cause: sentences(symptom, cause, details, likely?.symptom),
+    cause: sentences(symptom, cause, details, hintText?.symptom),
     remedy: plan.isBaseline || !prevention ? remedy : prevention.remedy,
     setting: prevention ? prevention.setting : [],
   };

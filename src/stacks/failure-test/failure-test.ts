@@ -5,7 +5,7 @@ import { CallError } from '../../protocol/call-error.ts';
 import type { FailureReport } from '../../protocol/failure-test.ts';
 import { holdRefusal } from '../../sandbox/copy/hold-refusal.ts';
 import { Cancelled, Trial } from '../../sandbox/copy/trial.ts';
-import { prepare } from './baseline.ts';
+import { prepareBaseline } from './baseline.ts';
 import { CURRENT } from './criteria.ts';
 import { plansFor } from './experiments/table.ts';
 import { acceptancesOf, problemsOf, withVerdict } from './problems.ts';
@@ -48,7 +48,12 @@ async function runAll(order: TestOrder): Promise<TestResult> {
   onProgress({ done: 0, total: 2 * nodes.length + 4 * services.length, title: startPlan().title });
   const places = new StackPlaces(start, disk, snapshot);
   const maxOutage = criteria.limitsOutages ? (order.maxOutage ?? MAX_OUTAGE) : Infinity;
-  const baseline = await prepare(Trial.of(world, platform, isCancelled), { start, places, criteria, maxOutage });
+  const baseline = await prepareBaseline(Trial.of(world, platform, isCancelled), {
+    start,
+    places,
+    criteria,
+    maxOutage,
+  });
   const plans = plansFor(baseline);
   const outcomes = await runExperiments(plans, baseline, (done, title) =>
     onProgress({ done, total: plans.length, title }),

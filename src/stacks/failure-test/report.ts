@@ -1,7 +1,7 @@
 /** Puts the results of a failure test, and what they rest on, into words. */
 import { plural, t } from '@lingui/core/macro';
 import { sentences } from '../../diagnosis/words/findings/words.ts';
-import { duration, listOf } from '../../diagnosis/words/wording.ts';
+import { duration, shortList } from '../../diagnosis/words/wording.ts';
 import type { Coverage, Experiment, FailureReport } from '../../protocol/failure-test.ts';
 import type { AssumptionKind } from '../../protocol/import.ts';
 import { describeAssumption } from '../report/assumption-words.ts';
@@ -18,7 +18,7 @@ export function summaryOf(experiment: Omit<Experiment, 'summary'>): string {
   const unharmed = kind === 'broken-release' ? t`keeps running` : t`no task to replace`;
   const [back, span] = [duration(recoverySeconds ?? 0), duration(interruptionSeconds)];
   const { sent, lost } = requests;
-  const services = listOf(untested);
+  const services = shortList(untested);
   return [
     recoverySeconds === null ? unfinished : recoverySeconds > 0 ? t`back in ${back}` : unharmed,
     lost > 0 && plural(lost, { one: `# request lost`, other: `# requests lost in ${span}` }),
@@ -66,7 +66,8 @@ export function verdictOf(
   }
   const total = experiments.length - 1;
   const node = experiments.find(({ isLeaderless }) => isLeaderless)?.subject;
-  const lacking = (holds: (one: Coverage) => boolean): string => listOf(coverage.filter(holds).map((one) => one.name));
+  const lacking = (holds: (one: Coverage) => boolean): string =>
+    shortList(coverage.filter(holds).map((one) => one.name));
   const idle = lacking(({ tasks }) => !tasks);
   const unreached = lacking(({ tasks, requests }) => tasks && !requests);
   const unmarked = lacking(({ tasks, data }) => tasks && data === false);
@@ -108,20 +109,20 @@ export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' |
   const named = (id: string): string => nameOf(services.find((service) => service.id === id)?.name ?? id);
   const answering = routes.filter(({ status }) => status !== null);
   const [addresses, silent] = [answering, routes.filter(({ status }) => status === null)].map((some) =>
-    listOf(some.map(routeText)),
+    shortList(some.map(routeText)),
   );
-  const slow = listOf(sound.filter(startsAtOnce).map(({ name }) => name));
-  const caches = listOf(
+  const slow = shortList(sound.filter(startsAtOnce).map(({ name }) => name));
+  const caches = shortList(
     sound.flatMap(({ id, name, store }) =>
       store?.isCache && !baseline.markers.some((one) => one.serviceId === id) ? name : [],
     ),
   );
-  const sharers = listOf(
+  const sharers = shortList(
     sound
       .filter((one) => !one.store?.folder && (one.live.length > 1 || startsFirst(one)))
       .flatMap(({ id, name }) => (baseline.markers.some(({ serviceId }) => serviceId === id) ? name : [])),
   );
-  const copies = listOf(sound.flatMap(({ name, store, cluster }) => (store?.isCopy && !cluster ? name : [])));
+  const copies = shortList(sound.flatMap(({ name, store, cluster }) => (store?.isCopy && !cluster ? name : [])));
   const startup = duration(ASSUMED_STARTUP_SECONDS);
   const timeout = duration(REQUEST_TIMEOUT_MS / 1000);
   const assumptions = [
@@ -134,7 +135,7 @@ export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' |
     baseline.routes.length > MOST_ROUTES && t`One experiment sends requests to at most ${MOST_ROUTES} addresses.`,
     sound.length > COPIES && t`Services that do not depend on each other crash and are updated side by side.`,
     ...[...new Set(sound.flatMap(({ cluster }) => cluster ?? []))].map(({ serviceIds, size, needed }) => {
-      const names = listOf(serviceIds.map(named));
+      const names = shortList(serviceIds.map(named));
       return t`The ${size} tasks of ${names} are configured as a cluster, which works with ${needed} of them.`;
     }),
     sharers &&

@@ -27,8 +27,8 @@ export function findStacks(files: Files): string[][] {
     // Several overrides are alternatives, such as one for production and one for development.
     return overrides.length === 0 ? [[base.key]] : overrides.map((key) => [base.key, key]);
   });
-  const rest = found.filter(({ key }) => !stacks.some((stack) => stack.includes(key)));
-  return [...stacks, ...rest.map(({ key }) => [key])];
+  const standalone = found.filter(({ key }) => !stacks.some((stack) => stack.includes(key)));
+  return [...stacks, ...standalone.map(({ key }) => [key])];
 }
 
 function servicesOf(text: string): Mapping {
@@ -42,17 +42,17 @@ const has = (file: ComposeFile, service: string, key: string): boolean => {
 };
 
 /** The services that the file changes but does not define. */
-const changedBy = (file: ComposeFile): string[] =>
+const overriddenServices = (file: ComposeFile): string[] =>
   [...file.services.keys()].filter((name) => !has(file, name, 'image') && !has(file, name, 'build'));
 
-const isOverride = (file: ComposeFile): boolean => isOverrideName(file.key) || changedBy(file).length > 0;
+const isOverride = (file: ComposeFile): boolean => isOverrideName(file.key) || overriddenServices(file).length > 0;
 
 /** Prefers the file whose name the override's name continues, and then one in the same folder. */
 function baseOf(override: ComposeFile, bases: readonly ComposeFile[]): ComposeFile | undefined {
-  const fitting = bases.filter((base) => changedBy(override).every((name) => base.services.has(name)));
-  const beside = fitting.filter(({ key }) => folderOf(key) === folderOf(override.key));
-  const namesake = beside.find(({ key }) => override.key.startsWith(key.replace(/\.\w+$/, '')));
-  return namesake ?? beside[0] ?? (changedBy(override).length > 0 ? fitting[0] : undefined);
+  const fitting = bases.filter((base) => overriddenServices(override).every((name) => base.services.has(name)));
+  const inSameFolder = fitting.filter(({ key }) => folderOf(key) === folderOf(override.key));
+  const namesake = inSameFolder.find(({ key }) => override.key.startsWith(key.replace(/\.\w+$/, '')));
+  return namesake ?? inSameFolder[0] ?? (overriddenServices(override).length > 0 ? fitting[0] : undefined);
 }
 
 /** Lower is likelier: written for a swarm, not for development, and near the top. */

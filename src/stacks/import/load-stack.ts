@@ -37,7 +37,7 @@ export interface LoadedStack {
   overrides: SuppliedOverrides;
 }
 
-type Sources = VariableSources & { asWritten: boolean; chosenName: string | undefined };
+type LoadOptions = VariableSources & { asWritten: boolean; chosenName: string | undefined };
 
 /** Throws a `CallError` that names the file and line if Docker's client refuses the stack. */
 export function loadStack(project: Project, shell: Lookup, request: ImportRequest): LoadedStack {
@@ -68,31 +68,31 @@ function parseStackFile(project: Project, name: string): SourceFile {
   return { name, config: yaml.value };
 }
 
-function loadWith(project: Project, sources: readonly SourceFile[], from: Sources): LoadedStack {
+function loadWith(project: Project, sources: readonly SourceFile[], loadOptions: LoadOptions): LoadedStack {
   const variables = supplyVariables(
     project,
     sources.map(({ config }) => config),
-    from,
+    loadOptions,
   );
   const folder = folderOf(project.stackFiles[0]!);
   const load = (files: Files, more: readonly SourceFile[] = []): StackFile =>
-    loadOrRefuse(project, [...sources, ...more], {
+    loadOrThrow(project, [...sources, ...more], {
       workingDirectory: folder,
-      lookup: (name) => from.shell(name) ?? variables.values.get(name),
+      lookup: (name) => loadOptions.shell(name) ?? variables.values.get(name),
       readFile: (path) => parsed(checkedEnvFile(keyOf(path), files.get(keyOf(path)) ?? '')),
       // The trial deployment prints the warnings.
       warn: () => {},
     });
-  const suppliedFiles = supplyFiles(load(project.files), project.files, folder, from.choices);
+  const suppliedFiles = supplyFiles(load(project.files), project.files, folder, loadOptions.choices);
   const files = new Map([...project.files, ...suppliedFiles.map(({ name, value }) => [name, value] as const)]);
   const written = load(files);
   const found = findOverrides(written, (path) => project.files.get(keyOf(resolvePath(folder, path))));
-  const overrides = supplyOverrides(found, written, from.choices, from.asWritten);
+  const overrides = supplyOverrides(found, written, loadOptions.choices, loadOptions.asWritten);
   const stack = overrides.text === null ? written : load(files, [overrideSource(project, overrides.text)]);
   if (stack.services.size === 0) throw refusal(project, project.stackFiles[0]!, t`The file defines no service.`);
   const keys = [stack.services, stack.networks, stack.secrets, stack.configs].flatMap((objects) => [...objects.keys()]);
   const name =
-    from.chosenName ??
+    loadOptions.chosenName ??
     stackName(
       project.source,
       keys.reduce((longest, key) => Math.max(longest, key.length), 0),
@@ -107,7 +107,7 @@ function overrideSource(project: Project, text: string): SourceFile {
 }
 
 /** Loads the files, or throws an error that blames the first one that cannot be added to those before it. */
-function loadOrRefuse(project: Project, sources: readonly SourceFile[], context: LoadContext): StackFile {
+function loadOrThrow(project: Project, sources: readonly SourceFile[], context: LoadContext): StackFile {
   const stack = loadStackFiles(sources, context);
   if (stack.ok) return stack.value;
   const { name } = sources.find((_, at) => !loadStackFiles(sources.slice(0, at + 1), context).ok)!;

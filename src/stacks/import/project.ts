@@ -23,7 +23,7 @@ export interface Project {
   offset?: number;
   candidates: string[][];
   /** Present if an import is repeated: the files that it has kept, with the user's edits. */
-  settled?: Files;
+  keptFiles?: Files;
 }
 
 /** Returns null if the request is only text without a Compose file. */
@@ -32,10 +32,10 @@ export function readProject(request: ImportRequest): Project | null {
   const given = readGivenFiles(request.files ?? {});
   const pasted = composeText(text);
   if (!pasted && given.size === 0) return null;
-  if (!pasted) return checked({ ...fromFiles(given, request), swarm: text.trim() === '' ? '' : text });
+  if (!pasted) return validateProject({ ...fromFiles(given, request), swarm: text.trim() === '' ? '' : text });
   const source = name ?? 'pasted';
   const file = `${stackName(source, 0)}.yml`;
-  return checked({
+  return validateProject({
     files: new Map([...given, [file, pasted.file]]),
     stackFiles: [file, ...(request.stackFiles ?? []).map(keyOfGiven).filter((key) => key !== file)],
     source,
@@ -47,11 +47,11 @@ export function readProject(request: ImportRequest): Project | null {
 
 function fromFiles(given: Files, request: ImportRequest): Omit<Project, 'swarm'> {
   const { stackFiles: chosen = [], name, spareFiles, skipsOverride } = request;
-  const top = spareFiles ? '' : commonFolder(given);
-  const files = new Map([...given].map(([key, text]) => [key.slice(top.length), text]));
+  const commonPrefix = spareFiles ? '' : commonFolder(given);
+  const files = new Map([...given].map(([key, text]) => [key.slice(commonPrefix.length), text]));
   const candidates = findStacks(files);
   // A path may be as the request has it, or as `candidates` has it.
-  const keys = chosen.map(keyOfGiven).map((key) => (given.has(key) ? key.slice(top.length) : key));
+  const keys = chosen.map(keyOfGiven).map((key) => (given.has(key) ? key.slice(commonPrefix.length) : key));
   // A single file is the stack file whatever it holds, so that Docker says what is wrong with it.
   const yaml = [...files.keys()].filter((key) => isYaml(key) || files.size === 1);
   const likeliest = candidates[0]?.filter((key, index) => index === 0 || !(skipsOverride && isOverrideName(key)));
@@ -60,13 +60,13 @@ function fromFiles(given: Files, request: ImportRequest): Omit<Project, 'swarm'>
     throw new CallError(t`None of the files is a stack file: a YAML file with "services:" at its top level.`);
   // The folder's name does not tell its stacks apart.
   const isOneOfMany = name !== undefined && !isYaml(name) && new Set(candidates.map(([base]) => base)).size > 1;
-  const source = isOneOfMany ? `${name}/${stackFiles[0]}` : (name ?? `${top}${stackFiles[0]}`);
+  const source = isOneOfMany ? `${name}/${stackFiles[0]}` : (name ?? `${commonPrefix}${stackFiles[0]}`);
   return {
     files,
     stackFiles,
     source,
     candidates,
-    ...(spareFiles && { files: withSpares(files, spareFiles), settled: files }),
+    ...(spareFiles && { files: withSpares(files, spareFiles), keptFiles: files }),
   };
 }
 
@@ -77,7 +77,7 @@ function withSpares(files: Files, spares: Readonly<Record<string, string>>): Fil
   return all;
 }
 
-function checked(project: Project): Project {
+function validateProject(project: Project): Project {
   for (const file of project.stackFiles) {
     const text = project.files.get(file);
     if (text === undefined) throw new CallError(t`The stack file ${file} is not among the files.`);

@@ -27,7 +27,7 @@ const SETTLING_TIME = 15_000_000;
 /** Wide enough that no message of the deployment is wrapped. */
 const COLUMNS = 2000;
 /** The lines that every deployment prints. */
-export const WORDS_OF_PROGRESS = /^(Creating |Since --detach=false |In a future release|$)/;
+export const PROGRESS_LINE = /^(Creating |Since --detach=false |In a future release|$)/;
 
 type Platform = Pick<SandboxPlatform, 'createWorld' | 'turn'>;
 
@@ -61,7 +61,7 @@ async function tryProject(project: Project | null, request: ImportRequest, platf
   const notes: string[] = [];
   const description = project ? project.swarm : (request.text ?? '');
   const isDescribed = !project || (description !== '' && !request.nodes);
-  const base = isDescribed ? describedSwarm(description, notes) : plainSwarm(request);
+  const base = isDescribed ? describedSwarm(description, notes) : defaultSwarm(request);
   const swarm = { ...base, seed: request.seed ?? base.seed };
   const stack = project && scenarioForStack(swarm, project, request, isDescribed && describesNodes(description));
   const start = stack?.start ?? swarm;
@@ -70,7 +70,7 @@ async function tryProject(project: Project | null, request: ImportRequest, platf
   if (!stack) return { plan: { start, notes: [...notes, ...problemsIn(world)] }, world, runner };
   const { command, leftOut, needsName } = stack;
   const { exit, messages } = await runDeployment(runner, start, command);
-  if (exit !== 0) throw refusedDeployment(project, start.imported!.name, messages.at(-1) ?? '');
+  if (exit !== 0) throw deploymentError(project, start.imported!.name, messages.at(-1) ?? '');
   await runner.driver.advance(world.now + SETTLING_TIME);
   notes.push(...stack.notes, ...messages, ...problemsIn(world));
   const { candidates } = project;
@@ -97,7 +97,7 @@ export async function runDeployment(
   command: string,
 ): Promise<{ exit: number | null; messages: string[] }> {
   const { exit, screen } = await runner.run(hosts[0]!.name, command, COLUMNS, DEPLOY_SECONDS);
-  return { exit, messages: screen.filter((line) => !WORDS_OF_PROGRESS.test(line)) };
+  return { exit, messages: screen.filter((line) => !PROGRESS_LINE.test(line)) };
 }
 
 /** Validates the ids and sizes of the choices. An unused one is allowed, as one choice can make another unnecessary. */
@@ -115,13 +115,13 @@ function checkName({ stackName: name }: ImportRequest): void {
   throw new CallError(t`"${name}" cannot be a stack's name. Use letters and digits, with - or _ between them.`);
 }
 
-export function refusedDeployment(project: Project, stack: string, message: string): CallError {
+export function deploymentError(project: Project, stack: string, message: string): CallError {
   const [, kind, name = ''] = /\b(service|network|secret|config) "?([\w.-]+)/.exec(message) ?? [];
   const key = name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
   return refusalAt(project, kind ? [`${kind}s`, key] : [], message);
 }
 
-function plainSwarm({ nodes = { managers: 3, workers: 2 } }: ImportRequest): Start {
+function defaultSwarm({ nodes = { managers: 3, workers: 2 } }: ImportRequest): Start {
   const { managers, workers } = nodes;
   if (![managers, workers].every(Number.isInteger) || managers < 1 || workers < 0 || managers + workers > MAX_HOSTS)
     throw new CallError(t`A swarm needs at least one manager, and can have at most ${MAX_HOSTS} nodes here.`);

@@ -34,9 +34,9 @@ export function scenarioForStack(
   const { name, variables, suppliedFiles, overrides } = loaded;
   const externals = supplyExternals(loaded.stack, swarm.requests ?? [], choices);
   const requests = [...(swarm.requests ?? []), ...externals.requests];
-  const used = request.onlyUsed || project.settled ? usedFiles(project, loaded, swarm.hosts) : null;
-  const own = used?.files ?? project.files;
-  const files = new Map([...own, ...suppliedFiles.map((file) => [file.name, file.value] as const)]);
+  const used = request.onlyUsed || project.keptFiles ? usedFiles(project, loaded, swarm.hosts) : null;
+  const userFiles = used?.files ?? project.files;
+  const files = new Map([...userFiles, ...suppliedFiles.map((file) => [file.name, file.value] as const)]);
   const addFile = (wanted: string, text: string): string => {
     let key = wanted;
     while (files.has(key) || !hasRoom(files, key)) key = `_${key}`;
@@ -61,7 +61,7 @@ export function scenarioForStack(
       ...externals.assumptions,
       ...hosts.assumptions,
     ],
-    ownFiles: [...own.keys()],
+    ownFiles: [...userFiles.keys()],
     request: {
       name: project.source,
       ...(stackName && { stackName }),

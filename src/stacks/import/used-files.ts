@@ -21,7 +21,7 @@ export function usedFiles(
   loaded: LoadedStack,
   hosts: readonly StartHost[],
 ): { files: Files; leftOut: LeftOut } {
-  const { settled = new Map<string, string>() } = project;
+  const { keptFiles: settled = new Map<string, string>() } = project;
   const mounts = [...usesBySource(loaded.specs, { hosts })]
     // A monitoring agent mounts `/` for the host's files, and not for the project's.
     .filter(([source]) => source !== '/' && !HOME.startsWith(`${source}/`));

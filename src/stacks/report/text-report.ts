@@ -1,6 +1,6 @@
 /** Writes the report of a failure test for a terminal: the problems first, and then what the verdict covers. */
 import { plural, t } from '@lingui/core/macro';
-import { listOf } from '../../diagnosis/words/wording.ts';
+import { shortList } from '../../diagnosis/words/wording.ts';
 import type { Acceptance, Coverage, FailureReport, FilePlace, Premise, Problem } from '../../protocol/failure-test.ts';
 import { hasMaskedContext } from '../edit/hunks.ts';
 
@@ -39,7 +39,7 @@ export function textReport(report: FailureReport, isVerbose: boolean): string {
 
 function problemLines(problem: Problem, report: FailureReport): string[] {
   const { id, severity, title, cases, fix, whyNoFix } = problem;
-  const titles = listOf(
+  const titles = shortList(
     report.experiments.flatMap((one) => (problem.experiments.includes(one.id) ? `"${one.title}"` : [])),
   );
   const remedies = cases.map(({ service, remedy }) =>

@@ -1,7 +1,7 @@
 /** Measures the wall time of grading a class, in Node.js. */
 
 import { Challenges } from '../../course/challenges/challenges.ts';
-import { gradeFile, rosterOf, schemeOf } from '../../course/grading/roster.ts';
+import { gradeFile, markingSchemeOf, rosterOf } from '../../course/grading/roster.ts';
 import { localPlatform } from '../../node/library/local-session.ts';
 import { doHomework } from '../classroom/homework.ts';
 import { courseFiles } from '../lessons/course-files.ts';
@@ -14,7 +14,9 @@ const STUDENTS = 100;
 /** Students read for one to five virtual minutes before they act, and every fifth fails. */
 async function measure(lessons: readonly string[]): Promise<Measurement> {
   const course = courseFiles('en');
-  const scheme = schemeOf({ id: 'bench', title: '', items: lessons.map((id) => ({ id })) }, (id) => course.get(id));
+  const scheme = markingSchemeOf({ id: 'bench', title: '', items: lessons.map((id) => ({ id })) }, (id) =>
+    course.get(id),
+  );
   const call = connect();
   const files: string[] = [];
   for (let n = 0; n < STUDENTS; n++) {

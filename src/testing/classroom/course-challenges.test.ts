@@ -2,7 +2,7 @@
 /** Every challenge of the course and every kind of incident can be graded by replay. */
 import { describe, expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';
-import { moveOf } from '../../course/format/move.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { challengeOf, gradedSteps } from '../../course/grading/challenge.ts';
 import { incidentKinds, plainIncident } from '../../course/incidents/incident.ts';
 import { courseLessons } from '../lessons/course-files.ts';
@@ -25,6 +25,6 @@ describe.each(challenges)('%s, step %i', { tags: ['long'], timeout: 300_000 }, (
     expect(solved).toMatchObject({ isSolved: true, match: 'exact' });
     expect(await run(2, [], 20)).toMatchObject({ isSolved: false, match: 'exact' });
     const [wrong = []] = challenge.step.wrong ?? [];
-    expect(await run(3, wrong.map(moveOf), 20)).toMatchObject({ isSolved: false, match: 'exact' });
+    expect(await run(3, wrong.map(parseMove), 20)).toMatchObject({ isSolved: false, match: 'exact' });
   });
 });

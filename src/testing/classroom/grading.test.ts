@@ -1,12 +1,12 @@
 // @module-tag slow
 /** A result earns the points of a challenge only if its recording solves the teacher's copy. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { moveOf } from '../../course/format/move.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { lessonOfItem, studentSeed } from '../../course/grading/assignment.ts';
 import { challengeOf } from '../../course/grading/challenge.ts';
-import { gradeResult, statedGrade } from '../../course/grading/grade.ts';
+import { claimedGrade, gradeResult } from '../../course/grading/grade.ts';
 import { readResult, writeResult } from '../../course/grading/result.ts';
-import { forFile, layoutOf } from '../../course/grading/work.ts';
+import { layoutOf, redactForFile } from '../../course/grading/work.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { Student } from './student.ts';
@@ -65,7 +65,7 @@ const student = new Student(challengeOf(lesson, 1));
 const SCALE = 'node1: docker service scale -d web=2';
 
 async function record(who, actions, { seed = 1, hints = 0 } = {}) {
-  await (await (await who.begin(seed)).play(actions.map(moveOf))).wait(10);
+  await (await (await who.begin(seed)).play(actions.map(parseMove))).wait(10);
   return who.record(hints);
 }
 
@@ -97,7 +97,7 @@ describe('an honest result', () => {
   test('gets the score that its page showed', async () => {
     const result = resultOf(await record(student, [SCALE], { hints: 1 }), { hints: 1 });
     expect(await grade(result)).toMatchObject({ points: 3.5, total: 4, percent: 87, items: [{ hints: 1 }] });
-    expect(statedGrade(items, result).percent).toBe(87);
+    expect(claimedGrade(items, result).percent).toBe(87);
   });
 
   test('is not suspected if it used more hints than the teacher’s copy has', async () => {
@@ -109,7 +109,7 @@ describe('an honest result', () => {
     const quick = await new Student(challengeOf(lessonWith([moment]), 1)).begin(1);
     await quick.call({ call: 'run', host: 'node1', command: 'docker service scale -d web=2' });
     await quick.wait(0.01);
-    await (await quick.play([moveOf('!power-off node2')])).wait(5);
+    await (await quick.play([parseMove('!power-off node2')])).wait(5);
     expect(await quick.replay(await quick.record())).toMatchObject({ isSolved: true });
   });
 
@@ -136,9 +136,9 @@ describe('an honest result', () => {
   test('leaves out an attempt that was abandoned by going back', async () => {
     await student.begin(1);
     const { now } = await student.snapshot();
-    await student.play(['wait 1', 'node1: docker service rm web', 'wait 5'].map(moveOf));
+    await student.play(['wait 1', 'node1: docker service rm web', 'wait 5'].map(parseMove));
     await student.call({ call: 'look', target: { at: now + 500_000 } });
-    await (await student.play([moveOf(SCALE)])).wait(10);
+    await (await student.play([parseMove(SCALE)])).wait(10);
     expect(await student.replay(await student.record())).toMatchObject({
       isSolved: true,
       match: 'exact',
@@ -257,7 +257,7 @@ describe('a result file', () => {
 
   test('opens as it was written', () => {
     const result = { ...head, ...resultOf(solved) };
-    expect(readResult(writeResult(result))).toEqual({ ...result, items: forFile(result.items) });
+    expect(readResult(writeResult(result))).toEqual({ ...result, items: redactForFile(result.items) });
   });
 
   test.each([

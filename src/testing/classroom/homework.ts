@@ -1,10 +1,10 @@
 /** Does a whole assignment as a student would, and writes the result file. */
 
-import { rightAnswers, solutionOf } from '../../course/format/lesson.ts';
-import { moveOf } from '../../course/format/move.ts';
+import { correctAnswers, solutionOf } from '../../course/format/lesson.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { studentSeed } from '../../course/grading/assignment.ts';
 import { challengeOf, gradedSteps } from '../../course/grading/challenge.ts';
-import { statedGrade } from '../../course/grading/grade.ts';
+import { claimedGrade } from '../../course/grading/grade.ts';
 import { type ItemResult, writeResult } from '../../course/grading/result.ts';
 import type { MarkingScheme } from '../../course/grading/roster.ts';
 import type { StepWork } from '../../course/grading/score.ts';
@@ -32,14 +32,14 @@ export async function doHomework(scheme: MarkingScheme, name: string, habits: Ha
     const work: Record<string, StepWork> = {};
     const recordings: Record<string, ChallengeRecording> = {};
     for (const [index, { predict }] of lesson.steps.entries()) {
-      const rights = predict ? rightAnswers(predict) : [];
+      const rights = predict ? correctAnswers(predict) : [];
       if (predict) work[index] = { answer: isWrong ? [rights.includes(0) ? 1 : 0] : rights };
     }
     for (const index of gradedSteps(lesson)) {
       const challenge = challengeOf(lesson, index);
       const student = await new Student(challenge, call).begin(studentSeed(scheme.id, name));
       await student.wait(readingSeconds);
-      await student.play(isWrong ? (challenge.step.wrong?.[0] ?? []).map(moveOf) : solutionOf(challenge.step));
+      await student.play(isWrong ? (challenge.step.wrong?.[0] ?? []).map(parseMove) : solutionOf(challenge.step));
       const { metAt, ...recording } = await (await student.wait(SETTLING_SECONDS)).record(hints);
       recordings[index] = isWrong ? recording : { ...recording, metAt: metAt! };
       work[index] = { ...work[index], hints, ...(!isWrong && { solved: true }) };
@@ -48,6 +48,6 @@ export async function doHomework(scheme: MarkingScheme, name: string, habits: Ha
     items[id] = { layout: layoutOf(lesson), work, recordings, ...(guesses && { guesses }) };
   }
   const { id, title } = scheme;
-  const { percent } = statedGrade(scheme.items, { items });
+  const { percent } = claimedGrade(scheme.items, { items });
   return writeResult({ assignment: { id, title }, id: name, name, date: '2026-12-01T09:30:00.000Z', percent, items });
 }

@@ -1,7 +1,7 @@
 /** Takes a graded challenge through the calls that the page makes. */
 
 import { resolveFault } from '../../course/format/fault-text.ts';
-import { type ClientsMove, joinTokens, type Move, withRoles } from '../../course/format/move.ts';
+import { type ClientsMove, joinTokens, type Move, resolveHostPlaceholders } from '../../course/format/move.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
@@ -34,7 +34,7 @@ export class Student {
 
   async play(moves: readonly Move[]): Promise<this> {
     for (const written of moves) {
-      const move = withRoles(written, this.#start!);
+      const move = resolveHostPlaceholders(written, this.#start!);
       if (move.kind === 'wait') await this.wait(move.seconds);
       else if (move.kind === 'clients') await this.#setClients(move);
       else if (move.kind === 'fault')

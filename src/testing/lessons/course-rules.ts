@@ -2,9 +2,9 @@
 import { plainText, textsOf } from '../../course/format/blocks.ts';
 import {
   blocksOf,
+  correctAnswers,
   type Lesson,
   type Prediction,
-  rightAnswers,
   type Step,
   solutionOf,
 } from '../../course/format/lesson.ts';
@@ -77,7 +77,9 @@ function stepRules(step: Step): [boolean, string][] {
 /** Returns true if half as much again, and over ten characters, lie between the right answers and the wrong ones. */
 function standsOutByLength(predict: Prediction): boolean {
   const lengths = (isRight: boolean): number[] =>
-    predict.answers.filter((_, index) => rightAnswers(predict).includes(index) === isRight).map(({ length }) => length);
+    predict.answers
+      .filter((_, index) => correctAnswers(predict).includes(index) === isRight)
+      .map(({ length }) => length);
   const [right, wrong] = [lengths(true), lengths(false)];
   const isFarAbove = (long: number[], short: number[]): boolean =>
     Math.min(...long) > Math.max(1.5 * Math.max(...short), Math.max(...short) + 10);

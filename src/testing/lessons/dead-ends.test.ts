@@ -2,7 +2,7 @@
 /** No lesson has a dead end: after mischief, either a step's solution still works, or the lesson says what is wrong. */
 import { describe, expect, test } from 'vitest';
 import { type Lesson, solutionOf } from '../../course/format/lesson.ts';
-import { moveOf } from '../../course/format/move.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { Rng } from '../../course/incidents/rng.ts';
 import { isPuzzle } from '../../course/outline.ts';
 import { longUnless, testEvery } from '../fixtures/sample.ts';
@@ -22,7 +22,7 @@ async function playWithMischief(lesson: Lesson, seed: number): Promise<void> {
     if (step.goals && rng.below(3) > 0) {
       const mischief = mischiefFor(run.snapshot, rng);
       run.log.push(`## Mischief: ${mischief.join('; ')}`);
-      await run.play([...mischief, `wait ${rng.of([1, 10, 40])}`].map(moveOf));
+      await run.play([...mischief, `wait ${rng.pick([1, 10, 40])}`].map(parseMove));
     }
     await run.open(index);
     // The page shows the notice if something differs and the solution, tried on a copy, does not work.
@@ -42,8 +42,8 @@ async function expectNoDifference(lesson: Lesson, way: 'solution' | 'alternative
   for (const [index, step] of lesson.steps.entries()) {
     await run.open(index);
     // A slow reader sees the late effects of the earlier steps.
-    if (way === 'alternative' && step.time !== 'paused') await run.play([moveOf('wait 20')]);
-    await run.solve(way === 'alternative' && step.alternative ? step.alternative.map(moveOf) : solutionOf(step));
+    if (way === 'alternative' && step.time !== 'paused') await run.play([parseMove('wait 20')]);
+    await run.solve(way === 'alternative' && step.alternative ? step.alternative.map(parseMove) : solutionOf(step));
   }
   expect([...run.everDiffered]).toEqual([]);
 }
@@ -78,6 +78,6 @@ test('a challenge about faults raises no notice when it is solved with other fau
   const three = (fault: string): string[] => ['node3', 'node4', 'node5'].map((host) => `!${fault} ${host}`);
   const create = 'node1: docker service create -d --name shop nginx:1.26';
   const moves = [...three('power-off'), create, '!power-off node1', ...three('power-on'), 'wait 90', '!power-on node1'];
-  const isSolved = await run.solve(moves.map(moveOf));
+  const isSolved = await run.solve(moves.map(parseMove));
   expect({ isSolved, differed: [...run.everDiffered] }).toEqual({ isSolved: true, differed: [] });
 });

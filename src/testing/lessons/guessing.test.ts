@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { completeLanguages } from '../../content/locales/catalog.ts';
 import { plainText } from '../../course/format/blocks.ts';
-import { rightAnswers } from '../../course/format/lesson.ts';
+import { correctAnswers } from '../../course/format/lesson.ts';
 import { readInline } from '../../course/format/markdown/read-inline.ts';
 import { answerOrder } from '../../course/steps/answer-order.ts';
 import { courseFiles, lessonVariants } from './course-files.ts';
@@ -22,7 +22,7 @@ function questionsIn(language) {
           text: plainText(readInline(predict.answers[at])),
           hasCode: predict.answers[at].includes('`'),
           position,
-          isRight: rightAnswers(predict).includes(at),
+          isRight: correctAnswers(predict).includes(at),
         }));
         questions.set(`${lesson} ${step}`, shown);
       }

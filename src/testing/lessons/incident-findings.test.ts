@@ -1,7 +1,7 @@
 // @module-tag slow
 /** Each incident is a test of the diagnosis with a known answer: after its setup, the top finding names the injected fault. */
 import { describe, expect, test, vi } from 'vitest';
-import { moveOf } from '../../course/format/move.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { type Incident, incidentKinds, plainIncident } from '../../course/incidents/incident.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
@@ -79,7 +79,7 @@ async function expectAnswer(incident: Incident): Promise<void> {
   const [code, name, figures] = ANSWERS[kind]((pattern) => [...text.matchAll(pattern)].map(([, match]) => match));
   const player = await LessonPlayer.begin(incident);
   // This fault shows only when the stack is deployed again, as the incident's clue says.
-  if (kind === 'immutable-config') await player.play(moveOf(setup.findLast((move) => move.includes('deploy'))));
+  if (kind === 'immutable-config') await player.play(parseMove(setup.findLast((move) => move.includes('deploy'))));
   const { world } = player;
   const { findings } = diagnose(world, world.snapshot());
   expect(findings[0], findings.map(({ id }) => id).join('\n')).toMatchObject({ code, subject: { name }, figures });

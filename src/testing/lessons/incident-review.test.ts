@@ -1,8 +1,8 @@
 // @module-tag slow
 /** Fixes incidents in other ways than their solutions do, and compares the review with what was really done. */
 import { expect, test, vi } from 'vitest';
-import { moveOf } from '../../course/format/move.ts';
-import { incidentWithId, STEPS } from '../../course/incidents/incident.ts';
+import { parseMove } from '../../course/format/move.ts';
+import { INCIDENT_STEPS, incidentWithId } from '../../course/incidents/incident.ts';
 import { reviewSince } from '../fixtures/incidents.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 
@@ -126,9 +126,9 @@ async function reviewOf(id: string, moves: readonly string[]): Promise<string> {
   const name = /`(\w+)`/.exec(lesson.about.replace(/`\w+\.\w+`/g, ''))?.[1];
   const player = await LessonPlayer.begin(lesson);
   const before = player.world.inventory();
-  player.watch(lesson.steps[STEPS.repair]);
+  player.watch(lesson.steps[INCIDENT_STEPS.repair]);
   const played = moves.map((move) => move.replaceAll('NAME', name));
-  for (const move of played) await player.play(moveOf(move));
+  for (const move of played) await player.play(parseMove(move));
   expect(await player.passUntilDone(90), [...player.log, ...player.state.seen].join('\n')).toBe(true);
   const { summary, items } = reviewSince(before, lesson, player);
   return [lesson.about, ...played, '---', summary, ...items.map(({ is, text }) => `${is}: ${text}`), ''].join('\n');

@@ -8,17 +8,17 @@ import { describe, expect, test, vi } from 'vitest';
 import { plainText, textsOf } from '../../course/format/blocks.ts';
 import { solutionOf } from '../../course/format/lesson.ts';
 import { causes } from '../../course/incidents/causes.ts';
+import { falseLeads } from '../../course/incidents/false-leads.ts';
 import {
+  INCIDENT_STEPS,
   incident,
   incidentKinds,
   incidentOfDay,
   incidentWithId,
   plainIncident,
-  STEPS,
 } from '../../course/incidents/incident.ts';
 import { maskSnapshot } from '../../course/incidents/mask.ts';
 import { hintCost, pointsFor } from '../../course/incidents/points.ts';
-import { falseLeads } from '../../course/incidents/surroundings.ts';
 import { drawnIncidents, reviewSince } from '../fixtures/incidents.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 import { longUnless } from '../fixtures/sample.ts';
@@ -35,7 +35,7 @@ const TRACES =
 const textOf = (step) => step.blocks.flatMap(textsOf).map(plainText).join(' ');
 
 async function play(lesson, idleSeconds) {
-  const repair = lesson.steps[STEPS.repair];
+  const repair = lesson.steps[INCIDENT_STEPS.repair];
   const player = await LessonPlayer.begin(lesson);
   expect(JSON.stringify(maskSnapshot(player.world.snapshot()))).not.toMatch(TRACES);
   const before = player.world.inventory();
@@ -71,7 +71,8 @@ describe.each(incidentKinds())('%s', (kind) => {
     (lesson) => play(lesson, 60),
   );
 
-  test('has at least two wrong solutions', () => expect(first.steps[STEPS.repair].wrong.length).toBeGreaterThan(1));
+  test('has at least two wrong solutions', () =>
+    expect(first.steps[INCIDENT_STEPS.repair].wrong.length).toBeGreaterThan(1));
   const tags = ['machine-off', 'bind-source'].includes(kind) ? [] : ['long'];
   test('is not fixed by a wrong solution, and says why', { tags }, () => playWrong(first));
 });
@@ -108,7 +109,7 @@ describe('a false lead', () => {
   test('never suggests a true cause, and the debrief names it', () => {
     for (const { falseLead, causes: right, steps } of drawn.filter(({ level }) => level > 1)) {
       expect(right).not.toContain(falseLead.cause);
-      expect(textOf(steps[STEPS.debrief])).toContain(falseLead.harmless.replaceAll('`', ''));
+      expect(textOf(steps[INCIDENT_STEPS.debrief])).toContain(falseLead.explanation.replaceAll('`', ''));
     }
   });
 });
@@ -159,8 +160,8 @@ test('time and wrong guesses cost points, down to a tenth', () => {
 test('hints cost points at the two higher levels, and both steps say so', () => {
   expect([1, 2, 3].map(hintCost)).toEqual([0, 20, 30]);
   expect([1, 2, 3].map((level) => pointsFor(level, 30, 0, 2))).toEqual([100, 160, 240]);
-  expect(textOf(incident(8, 1).steps[STEPS.diagnosis])).toContain('Hints are free');
-  for (const step of incident(8, 3).steps.slice(0, STEPS.debrief))
+  expect(textOf(incident(8, 1).steps[INCIDENT_STEPS.diagnosis])).toContain('Hints are free');
+  for (const step of incident(8, 3).steps.slice(0, INCIDENT_STEPS.debrief))
     expect(textOf(step)).toMatch(/hint (still )?costs 30/);
 });
 

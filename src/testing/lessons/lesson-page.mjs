@@ -1,6 +1,6 @@
 // A lesson's page without its components: what the lesson column shows, and what its buttons call.
 
-import { moveOf, withRoles } from '../../course/format/move.ts';
+import { parseMove, resolveHostPlaceholders } from '../../course/format/move.ts';
 import { setPlaying } from '../../ui/actions/time-control.ts';
 import { startPage } from '../../ui/app/start-page.ts';
 import { perform } from '../../ui/player/play/lesson-moves.ts';
@@ -56,7 +56,9 @@ export function answer() {
 export function press(move) {
   return outsideStory(() => {
     releaseTime();
-    return perform(withRoles(typeof move === 'string' ? moveOf(move) : move, visitOf(useLesson.getState()).start));
+    return perform(
+      resolveHostPlaceholders(typeof move === 'string' ? parseMove(move) : move, visitOf(useLesson.getState()).start),
+    );
   });
 }
 

@@ -1,7 +1,7 @@
 /** Plays the mutants of a lesson's solutions, and reports those that leave the learner stuck without an explanation. */
 import { type Lesson, type Step, solutionOf } from '../../course/format/lesson.ts';
 import { writeMove } from '../../course/format/markdown/write-markdown.ts';
-import { moveOf, withRoles } from '../../course/format/move.ts';
+import { parseMove, resolveHostPlaceholders } from '../../course/format/move.ts';
 import type { StepPlayer } from '../../course/playtest/step-player.ts';
 import { ImpossibleMove } from '../../course/trials/move-player.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -36,7 +36,7 @@ export async function playActions(player: StepPlayer, actions: readonly string[]
   let hasFailed = false;
   for (const action of actions) {
     try {
-      const result = await player.play(moveOf(action));
+      const result = await player.play(parseMove(action));
       hasFailed ||= result !== null && result.exit !== 0;
     } catch (error) {
       if (!(error instanceof ImpossibleMove)) throw error;
@@ -51,7 +51,7 @@ export async function openStep(player: StepPlayer, step: Step): Promise<string[]
   const start = player.world.snapshot();
   player.watch(step);
   await playActions(player, step.run ?? []);
-  return solutionOf(step).map((move) => writeMove(withRoles(move, start)));
+  return solutionOf(step).map((move) => writeMove(resolveHostPlaceholders(move, start)));
 }
 
 export async function isCompleted(player: StepPlayer, seconds = STEP_TIMEOUT_SECONDS): Promise<boolean> {

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';
 import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
-import { moveOf } from '../../course/format/move.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { challengeOf } from '../../course/grading/challenge.ts';
 import { isPuzzle } from '../../course/outline.ts';
 import { Student } from '../classroom/student.ts';
@@ -17,7 +17,7 @@ const read = (id) => readMarkdownLesson(files.get(id), id);
 async function play(lesson, moves) {
   const player = await LessonPlayer.begin(lesson);
   player.watch(lesson.steps[0]);
-  for (const move of moves) await player.play(moveOf(move));
+  for (const move of moves) await player.play(parseMove(move));
   return player;
 }
 
@@ -54,7 +54,8 @@ describe.each([...files.keys()])('%s', (id) => {
     for (const moves of [solution, alternative, ...wrong]) {
       await student.begin(seed);
       // No time passes between the moves, and a solved position counts although the next move spoils it.
-      for (const move of [...moves, '!raft-release']) await student.call({ call: 'fault', fault: moveOf(move).fault });
+      for (const move of [...moves, '!raft-release'])
+        await student.call({ call: 'fault', fault: parseMove(move).fault });
       const replay = await student.replay(await student.record());
       expect(replay, `seed ${seed}: ${moves}`).toMatchObject({ isSolved: !wrong.includes(moves), match: 'exact' });
     }
@@ -74,7 +75,7 @@ test.each(['!cable-cut node1', 'node2: docker network create spare'])('"%s" is n
 
 test('killing a manager raises no notice of a dead end', async () => {
   const run = await WatchedLesson.restore(read('puzzle-lose-entry'), 0);
-  await run.play([moveOf('!power-off node1')]);
+  await run.play([parseMove('!power-off node1')]);
   expect(run.obstacle).toBeNull();
 });
 

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { LogCheck } from '../../course/format/check.ts';
 import { solutionOf } from '../../course/format/lesson.ts';
 import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
-import { moveOf } from '../../course/format/move.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { logVerdict } from '../../course/goals/raft-checks.ts';
 import { logOf } from '../../docker/raft-logs.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
@@ -21,7 +21,7 @@ async function playSteps(id: string, count: number): Promise<LessonPlayer> {
   const lesson = readMarkdownLesson(courseFiles('en').get(id)!, id);
   const player = await LessonPlayer.begin(lesson);
   for (const step of lesson.steps.slice(0, count))
-    for (const move of [...(step.run ?? []).map(moveOf), ...solutionOf(step)]) await player.play(move);
+    for (const move of [...(step.run ?? []).map(parseMove), ...solutionOf(step)]) await player.play(move);
   return player;
 }
 
@@ -75,7 +75,7 @@ test('the check of logs follows an entry from uncommitted to overwritten', async
   const player = await playSteps('up-to-date-log', 1);
   const holds = (check: LogCheck): boolean => logVerdict(check, player.world.snapshot()).holds;
   const play = async (...moves: string[]): Promise<void> => {
-    for (const move of moves) await player.play(moveOf(move));
+    for (const move of moves) await player.play(parseMove(move));
   };
   const written = { log: 'node1', entry: 'x = 1' };
 

@@ -2,7 +2,7 @@
 /** Checks that the lesson on load is true at any pace, and its challenge cannot be dodged. */
 import { describe, expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';
-import { moveOf } from '../../course/format/move.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { taskLoadsOf } from '../../course/goals/state-checks.ts';
 import { runTrial } from '../../course/trials/trials.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
@@ -30,7 +30,7 @@ test.each([10, 120])('the answers are true for a student who stays %i s on each 
   const seen = [];
   for (const step of lesson.steps.slice(0, -2)) {
     player.watch(step);
-    for (const move of [...(step.run ?? []).map(moveOf), ...solutionOf(step)]) await player.play(move);
+    for (const move of [...(step.run ?? []).map(parseMove), ...solutionOf(step)]) await player.play(move);
     await player.pass(3);
     const first = figuresOf(player);
     expect(await player.passUntilDone(60), step.title).toBe(true);
@@ -81,7 +81,7 @@ describe('the challenge', LONG, () => {
   async function verdictAfter(actions, changes = {}) {
     const player = await LessonPlayer.begin(lesson);
     const cost = service('update -d --label-add swarmscope.cpu=62ms worker');
-    for (const action of [join('node3'), cost, ...actions]) await player.play(moveOf(action));
+    for (const action of [join('node3'), cost, ...actions]) await player.play(parseMove(action));
     return runTrial({ ...lesson.steps.at(-2).goals[1].check, ...changes }, player.sandbox);
   }
 });

@@ -1,6 +1,6 @@
 /** Plays a lesson in one way, and gives its problems as one text for a test to compare. */
 import type { Lesson } from '../../course/format/lesson.ts';
-import { playLesson, type Way } from '../../course/playtest/play-lesson.ts';
+import { type PlayMode, playLesson } from '../../course/playtest/play-lesson.ts';
 import { platform } from '../fixtures/lesson-player.ts';
 
 interface Solved {
@@ -8,7 +8,7 @@ interface Solved {
   log: readonly string[];
 }
 
-export async function solve(lesson: Lesson, way: Way): Promise<Solved> {
+export async function solve(lesson: Lesson, way: PlayMode): Promise<Solved> {
   const { problems, log } = await playLesson(lesson, way, platform);
   const texts = problems.map(
     ({ step, block, index = 0, text }) => `${lesson.steps[step]?.title ?? ''} (${block} ${index + 1}): ${text}`,

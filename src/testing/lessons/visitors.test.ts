@@ -2,7 +2,7 @@
 /** What the lessons and talks say about their visitors is true, and graded challenges do not depend on them. */
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';
-import { moveOf } from '../../course/format/move.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { challengeOf, gradedSteps } from '../../course/grading/challenge.ts';
 import { Student } from '../classroom/student.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
@@ -41,7 +41,7 @@ test.each(Object.keys(NOTICED))('the visitors of %s notice what it says', LONG, 
   const noticed = {};
   for (const step of lesson.steps) {
     player.watch(step);
-    for (const move of [...(step.run ?? []).map(moveOf), ...solutionOf(step)]) await player.play(move);
+    for (const move of [...(step.run ?? []).map(parseMove), ...solutionOf(step)]) await player.play(move);
     await player.pass(20);
     const snapshot = player.world.snapshot();
     if (snapshot.visitors?.mode === 'visiting') noticed[step.title] = complaints(snapshot);

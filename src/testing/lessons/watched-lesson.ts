@@ -1,10 +1,10 @@
 /** Plays a lesson step by step, and follows its drift as the page does. */
-import { DriftWatch, driftAt } from '../../course/dead-ends/drift.ts';
+import { DriftWatch, initialDrift } from '../../course/dead-ends/drift.ts';
 import { type Obstacle, obstacleOf } from '../../course/dead-ends/obstacle.ts';
-import { openChecks } from '../../course/dead-ends/open-checks.ts';
+import { remainingChecks } from '../../course/dead-ends/remaining-checks.ts';
 import { type Lesson, type Step, solutionOf } from '../../course/format/lesson.ts';
 import { writeMove } from '../../course/format/markdown/write-markdown.ts';
-import { type Move, moveOf, withRoles } from '../../course/format/move.ts';
+import { type Move, parseMove, resolveHostPlaceholders } from '../../course/format/move.ts';
 import { ImpossibleMove } from '../../course/trials/move-player.ts';
 import { rehearse } from '../../course/trials/rehearsal.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -31,7 +31,7 @@ export class WatchedLesson {
     this.#start = this.snapshot;
     // Mischief before the first step is watched by a step that asks for nothing.
     const idle = { ...lesson, steps: [{ title: '', text: [] }] };
-    this.#watch = new DriftWatch(idle, 0, this.snapshot, driftAt(this.snapshot));
+    this.#watch = new DriftWatch(idle, 0, this.snapshot, initialDrift(this.snapshot));
   }
 
   static async begin(lesson: Lesson): Promise<WatchedLesson> {
@@ -65,8 +65,8 @@ export class WatchedLesson {
 
   /** Returns true if the page would find that the step's solution works from here. */
   rehearse(): Promise<boolean> {
-    const actions = solutionOf(this.#step).map((move) => writeMove(withRoles(move, this.#start)));
-    return rehearse(actions, openChecks(this.#step, this.#player.state.goals), this.#player.sandbox);
+    const actions = solutionOf(this.#step).map((move) => writeMove(resolveHostPlaceholders(move, this.#start)));
+    return rehearse(actions, remainingChecks(this.#step, this.#player.state.goals), this.#player.sandbox);
   }
 
   async open(index: number): Promise<void> {
@@ -76,7 +76,7 @@ export class WatchedLesson {
     this.#start = this.snapshot;
     this.#watch = new DriftWatch(this.#lesson, index, this.#start, this.#watch.drift);
     this.#isDone = !this.#step.goals;
-    await this.play((this.#step.run ?? []).map(moveOf));
+    await this.play((this.#step.run ?? []).map(parseMove));
   }
 
   /** Returns true if the step is done after these moves. */

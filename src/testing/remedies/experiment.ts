@@ -5,9 +5,9 @@
 
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../course/format/lesson.ts';
-import { moveOf } from '../../course/format/move.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { ImpossibleMove } from '../../course/trials/move-player.ts';
-import { remedyOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { findingTextOf, remedyOf } from '../../diagnosis/findings/finding-words.ts';
 import { causeOf } from '../../diagnosis/findings/relations.ts';
 import { isCommand, REMOVE_NODE } from '../../diagnosis/words/findings/remedy.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
@@ -65,7 +65,7 @@ export const findingsOf = ({ world }: LessonPlayer): readonly Finding[] => diagn
 
 async function isPlayed(player: LessonPlayer, move: string): Promise<boolean> {
   try {
-    await player.play(moveOf(move));
+    await player.play(parseMove(move));
     return true;
   } catch (error) {
     if (error instanceof ImpossibleMove) return false;
@@ -85,7 +85,7 @@ async function follow(moves: readonly string[], player: LessonPlayer): Promise<O
     // A student waits for an election that is under way.
     for (let left = 60; left > 0 && move.includes('{{leader}}') && isElecting(findingsOf(player)); left--)
       await player.pass(1);
-    const result = await player.play(moveOf(move));
+    const result = await player.play(parseMove(move));
     if (result?.exit) return { failure: result.screen.join(' '), lists: [] };
   }
   const lists: (readonly Finding[])[] = [];
@@ -99,7 +99,7 @@ async function follow(moves: readonly string[], player: LessonPlayer): Promise<O
 const isElecting = (findings: readonly Finding[]): boolean => findings.some(({ code }) => code === 'no-leader');
 
 function textOf(finding: Finding, findings: readonly Finding[]): string {
-  const { symptom, cause, details, remedy } = wordsOf(finding, findings);
+  const { symptom, cause, details, remedy } = findingTextOf(finding, findings);
   return `“${[symptom, cause, details, remedy].filter(Boolean).join(' ')}”`;
 }
 
@@ -116,20 +116,20 @@ const isHalting = ({ code, figures }: Finding): boolean =>
 
 function violationsOf(finding: Finding, findings: readonly Finding[], { failure, lists }: Outcome): string[] {
   const said = textOf(finding, findings);
-  const { remedy } = wordsOf(finding, findings);
+  const { remedy } = findingTextOf(finding, findings);
   const isHalted = findings.some((one) => one !== finding && isHalting(one));
   if (failure !== null) return isHalted ? [] : [`The remedy fails: ${said}\n  ${failure}`];
   const lasts = (list: readonly Finding[]): boolean =>
-    list.some((one) => one.id === finding.id && wordsOf(one, list).remedy === remedy);
+    list.some((one) => one.id === finding.id && findingTextOf(one, list).remedy === remedy);
   if (lists.every(lasts)) return [`The remedy changes nothing: ${said}`];
   const removesNode = remedyOf(finding, findings).some((step) => isCommand(step) && step.command === REMOVE_NODE);
   if (isHalted || removesNode) return [];
   const last = lists.at(-1) ?? [];
   return findings.flatMap((effect) => {
-    const { symptom, remedy: own } = wordsOf(effect, findings);
+    const { symptom, remedy: own } = findingTextOf(effect, findings);
     if (own !== '' || rootOf(effect, findings) !== finding) return [];
     const sameIn = (list: readonly Finding[]): Finding | undefined =>
-      list.find((one) => wordsOf(one, list).symptom === symptom);
+      list.find((one) => findingTextOf(one, list).symptom === symptom);
     const later = sameIn(last);
     // Another cause may rightly take over, but not a further fault of the same node, or none at all.
     const isUnexplained =

@@ -1,18 +1,23 @@
 /** Turns the steps of a remedy into moves. */
-import { type Command, commandLine, type Repair, type Step } from '../../diagnosis/words/findings/remedy.ts';
+import {
+  commandLine,
+  type RemedyCommand,
+  type RemedyStep,
+  type Repair,
+} from '../../diagnosis/words/findings/remedy.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 
 /** Long enough for an election, and for the leader to give up on a node. */
 const UNTIL_DOWN = 'wait 60';
 
 /** Steps that cannot be followed without thinking give no move: advice, and the commands that depend on it. */
-export function remedyMoves(remedy: readonly Step[], snapshot: Snapshot): string[] {
+export function remedyMoves(remedy: readonly RemedyStep[], snapshot: Snapshot): string[] {
   const steps = remedy.filter((step) => typeof step !== 'string');
   if (steps[0]?.is === 'restore-quorum') return [];
   return steps.flatMap((step) => (step.is === 'command' ? commandMoves(step) : repairMoves(step, snapshot)));
 }
 
-function commandMoves(step: Command): string[] {
+function commandMoves(step: RemedyCommand): string[] {
   if (step.when === 'advice-followed' || step.when === 'node-suits') return [];
   // An attached command would wait for ever if the service has another problem too.
   const move = `${step.host ?? '{{leader}}'}: ${commandLine(step).replace(/^docker service \w+/, '$& -d')}`;

@@ -1,8 +1,8 @@
 /** Overloads a random service, and presses the caption's button once in a copy of the cluster. */
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../course/format/lesson.ts';
-import { moveOf } from '../../course/format/move.ts';
-import { wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { parseMove } from '../../course/format/move.ts';
+import { findingTextOf } from '../../diagnosis/findings/finding-words.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
 import { isBehind } from '../../protocol/finding.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
@@ -48,7 +48,7 @@ export async function rush(seed: number): Promise<{ script: string[]; remedies: 
   const play = async (player: LessonPlayer, ...texts: string[]): Promise<void> => {
     for (const text of texts) {
       script.push(text);
-      const result = await player.play(moveOf(text));
+      const result = await player.play(parseMove(text));
       if (result?.exit) throw new Error(`${script.join('; ')}: ${result.screen.join(' ')}`);
     }
   };
@@ -56,10 +56,10 @@ export async function rush(seed: number): Promise<{ script: string[]; remedies: 
   await play(original, ...moves, 'wait 15');
   const copy = original.fork();
   const checker = new NarrationChecker(copy.world);
-  const said = (): ReturnType<typeof wordsOf>[] => {
+  const said = (): ReturnType<typeof findingTextOf>[] => {
     checker.observe();
     const findings = findingsOf(copy);
-    return findings.filter(isBehind).map((finding) => wordsOf(finding, findings));
+    return findings.filter(isBehind).map((finding) => findingTextOf(finding, findings));
   };
   const fix = said()[0]?.fix;
   let remedies = 0;

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { readLessonFile } from '../../course/format/lesson-formats.ts';
 import { readAssignment } from '../../course/grading/assignment-file.ts';
-import { statedGrade } from '../../course/grading/grade.ts';
-import { gradeFile, rosterOf, schemeOf } from '../../course/grading/roster.ts';
+import { claimedGrade } from '../../course/grading/grade.ts';
+import { gradeFile, markingSchemeOf, rosterOf } from '../../course/grading/roster.ts';
 import { layoutOf } from '../../course/grading/work.ts';
 import { courseFiles } from '../lessons/course-files.ts';
 import { connect } from './page-calls.ts';
@@ -26,7 +26,7 @@ test.each([
   ['an engine with every change', everything],
 ])('the results score the same on %s', async (_name, perturbation) => {
   onTestFinished(perturbation());
-  const scheme = schemeOf(readAssignment(sample('assignment.md'), noCourse), noCourse);
+  const scheme = markingSchemeOf(readAssignment(sample('assignment.md'), noCourse), noCourse);
   const replay = replayer();
   const graded = [];
   for (const file of ['results/student-01.json', 'results/student-02.json', '../saved-homework/corrected-name.json'])
@@ -51,7 +51,7 @@ test.each([
   { timeout: 120_000 },
   async (_how, file) => {
     const course = (id) => courseFiles('en').get(id);
-    const scheme = schemeOf(readAssignment(file, course), course);
+    const scheme = markingSchemeOf(readAssignment(file, course), course);
     const { grade } = await gradeFile(scheme, 'result', sample('final-project/old-volume-name.json'), replayer());
     expect(grade.percent).toBe(100);
   },
@@ -67,7 +67,7 @@ test.each([
 ])('a result of release a6967708 %s keeps its score', { timeout: 120_000 }, async (_what, name, lessons) => {
   const course = (id) => courseFiles('en').get(id);
   const file = `---\nassignment: ${name}\ntitle: Homework\nlessons: [${lessons}]\n---\n`;
-  const scheme = schemeOf(readAssignment(file, course), course);
+  const scheme = markingSchemeOf(readAssignment(file, course), course);
   const [{ grade, remarks }] = rosterOf(scheme, [
     await gradeFile(scheme, 'result', sample(`${name}.json`), replayer()),
   ]).rows;
@@ -84,15 +84,15 @@ test.each([
   ['no points with', sample('unscored-predictions.md'), ['1/1', '1/1']],
   ['points without', sample('unscored-predictions.md').replace('predictions: unscored\n', ''), ['3/3', '1/1']],
 ])('predictions outside a test earn %s `predictions: unscored`', (_how, file, expected) => {
-  const { items } = schemeOf(readAssignment(file, noCourse), noCourse);
+  const { items } = markingSchemeOf(readAssignment(file, noCourse), noCourse);
   const work = { 0: { answer: [0] }, 1: { answer: [0] }, 2: { answer: [0] } };
   const results = items.map(({ id, lesson }) => [id, { layout: layoutOf(lesson), work, recordings: {} }]);
-  const grade = statedGrade(items, { items: Object.fromEntries(results) });
+  const grade = claimedGrade(items, { items: Object.fromEntries(results) });
   expect(grade.items.map(({ points, total }) => `${points}/${total}`)).toEqual(expected);
 });
 
 test('with `predictions: unscored`, no question of a lesson of the course earns points', () => {
   const items = [{ id: 'ten-minutes', source: courseFiles('en').get('ten-minutes') }];
-  const scheme = schemeOf({ id: 'new', title: 'New', predictions: 'unscored', items }, noCourse);
-  expect(statedGrade(scheme.items, { items: {} }).total).toBe(3);
+  const scheme = markingSchemeOf({ id: 'new', title: 'New', predictions: 'unscored', items }, noCourse);
+  expect(claimedGrade(scheme.items, { items: {} }).total).toBe(3);
 });

@@ -1,7 +1,7 @@
 /** Plays a scene as the presenter does, and records what happens in each step. */
 import { expect } from 'vitest';
 import { resolveFault } from '../../course/format/fault-text.ts';
-import { type Move, moveOf, withRoles } from '../../course/format/move.ts';
+import { type Move, parseMove, resolveHostPlaceholders } from '../../course/format/move.ts';
 import { type Scene, sceneMoves } from '../../course/talks/scene.ts';
 import { createCluster } from '../../images/clusters.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
@@ -49,14 +49,14 @@ export async function playScene(scene: Scene): Promise<PlayedStep[]> {
   };
   const steps: PlayedStep[] = [];
   for (const text of scene.setup ?? []) {
-    const move = withRoles(moveOf(text), world.snapshot());
+    const move = resolveHostPlaceholders(parseMove(text), world.snapshot());
     if (move.kind !== 'command') await play(move);
     else expect(await runner.run(move.host, move.command, COLUMNS, SETUP_LIMIT_SECONDS)).toMatchObject({ exit: 0 });
   }
   for (const [index, step] of scene.steps.entries()) {
     world.takeEvents();
     const before = world.snapshot();
-    for (const move of sceneMoves(step)) await play(withRoles(move, before));
+    for (const move of sceneMoves(step)) await play(resolveHostPlaceholders(move, before));
     steps.push({ scene, index, before, after: world.snapshot(), during, events: world.takeEvents(), command });
     during = [];
     command = undefined;

@@ -10,7 +10,7 @@ import { readSummary } from '../../course/format/markdown/read-summary.ts';
 import { LAYERS, PAGE_PARTS } from '../../course/format/page-parts.ts';
 import { readTalk } from '../../course/talks/read-talk.ts';
 import { SCENE_IDS, type Scene, sceneMoves } from '../../course/talks/scene.ts';
-import { ALWAYS_SHOWN, hiddenInScene, sceneDrawings } from '../../course/talks/scene-picture.ts';
+import { ALWAYS_SHOWN, hiddenInScene, sceneDrawings } from '../../course/talks/scene-parts.ts';
 import { positionsOf, questionAt, TALK_IDS, type Talk } from '../../course/talks/talk.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { complaintsOf } from '../fixtures/visited.ts';

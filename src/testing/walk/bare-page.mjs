@@ -1,7 +1,7 @@
 // The page without its components: it starts as `main.tsx` does, and offers what their buttons call.
 
 import { solutionOf } from '../../course/format/lesson.ts';
-import { withRoles } from '../../course/format/move.ts';
+import { resolveHostPlaceholders } from '../../course/format/move.ts';
 import { talkOfScene } from '../../course/talks/talk.ts';
 import { actionName } from '../../ui/actions/action-name.ts';
 import { click } from '../../ui/actions/clicker.ts';
@@ -81,7 +81,7 @@ export function describe() {
 async function pressButtons(state) {
   for (const move of solutionOf(stepOf(state))) {
     let hasEnded = false;
-    void perform(withRoles(move, visitOf(state).start ?? useCluster.getState().snapshot)).finally(() => {
+    void perform(resolveHostPlaceholders(move, visitOf(state).start ?? useCluster.getState().snapshot)).finally(() => {
       hasEnded = true;
     });
     for (let second = 0; second < 60 && !hasEnded; second += 3) await swarmscope.time.advance(3);

@@ -1,6 +1,6 @@
 /** The search box of the manual and of the lessons' pages. Both are one folder below the simulator. */
 import { t } from '@lingui/core/macro';
-import type { Piece } from '../../course/search/excerpt.ts';
+import type { ExcerptPiece } from '../../course/search/excerpt.ts';
 import { headingOf } from '../../course/search/heading.ts';
 import { searchLoader } from '../../course/search/load-search.ts';
 import { PASSAGES_FILE } from '../../course/search/passage.ts';
@@ -46,7 +46,7 @@ function item({ passage, pieces }: Hit): HTMLElement {
   return element('li', link);
 }
 
-function nodeOf({ text, isCode, isMatch }: Piece): Node | string {
+function nodeOf({ text, isCode, isMatch }: ExcerptPiece): Node | string {
   const marked = isMatch ? element('mark', text) : text;
   return isCode ? element('code', marked) : marked;
 }

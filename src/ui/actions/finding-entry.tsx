@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
-import { subjectOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { findingTextOf, subjectOf } from '../../diagnosis/findings/finding-words.ts';
 import { spanText } from '../../diagnosis/words/span-text.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../../protocol/finding.ts';
@@ -37,7 +37,7 @@ interface FindingEntryProps {
 }
 
 export function FindingEntry({ finding, findings, hasWhy = false }: FindingEntryProps): JSX.Element {
-  const { symptom, cause, details, command, host, remedy, misfit } = wordsOf(finding, findings);
+  const { symptom, cause, details, command, host, remedy, misfit } = findingTextOf(finding, findings);
   const hasRemedy = !useRemedies((state) => state.areHidden) && remedy !== '';
   const [showsRemedy, setShowsRemedy] = useState(false);
   const { severity, since } = finding;

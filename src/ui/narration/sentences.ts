@@ -1,6 +1,6 @@
 /** Describes every kind of event in a sentence or two. The tables in `sentences/` are exhaustive by type. */
 import { t } from '@lingui/core/macro';
-import { type CaptionText, say } from '../../diagnosis/words/wording.ts';
+import { type CaptionText, captionLines } from '../../diagnosis/words/wording.ts';
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventKind, EventOf, TraceEvent } from '../../protocol/events.ts';
 import { type Names, type SentenceTable, subjectsOf } from './event-subjects.ts';
@@ -35,7 +35,7 @@ export function sentenceOf<Kind extends EventKind>(event: TraceEvent & EventOf<K
   const sentence = sentences[kind](data, subjects);
   if (!names.isUncommitted?.(event)) return sentence;
   const [{ host }, change] = [subjects, plainText(sentence)];
-  return say(
+  return captionLines(
     t`${host} proposed a change, but could not commit it.`,
     t`Proposed: “${change}”`,
     t`It takes effect only if a leader commits it later.`,

@@ -1,8 +1,8 @@
 /** The drawings that the user or a lesson's step has asked for. */
 import { create } from 'zustand';
-import type { AskedDrawings, Drawing } from '../../course/format/page-parts.ts';
+import type { Drawing, RequestedDrawings } from '../../course/format/page-parts.ts';
 
-export const useDrawings = create<AskedDrawings>()(() => ({}));
+export const useDrawings = create<RequestedDrawings>()(() => ({}));
 
 export const openDrawing = (name: Drawing, subject = ''): void => useDrawings.setState({ [name]: subject });
 
@@ -12,4 +12,4 @@ export const toggleDrawing = (name: Drawing, subject = ''): void =>
   useDrawings.getState()[name] === subject ? closeDrawing(name) : openDrawing(name, subject);
 
 /** Opens these drawings, and closes all others. */
-export const showDrawings = (asked: AskedDrawings = {}): void => useDrawings.setState(asked, true);
+export const showDrawings = (asked: RequestedDrawings = {}): void => useDrawings.setState(asked, true);

@@ -4,7 +4,7 @@
  */
 import { type AutosaveSummary, hasWork } from '../../protocol/autosave.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
-import { markedStart } from '../../sandbox/saved/marked-start.ts';
+import { withLegacyFlags } from '../../sandbox/saved/legacy-flags.ts';
 import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import { continuesEntry, type RestoredEntry, UnreadableEntryError } from './autosave-api.ts';
 import { readSavedShells, restoreEntry, type SavedShells, type StoredEntry, summaryOf } from './autosave-entry.ts';
@@ -75,7 +75,7 @@ export abstract class TabEntries {
     if (!continuesEntry(match)) return void (aside !== undefined && this.#setAside(id, undefined));
     // An adapted replay has another start and other inputs, which replace the stored ones.
     // So has work of an earlier engine, whose start has been marked.
-    const isStored = !entry.isUnsaved && match === 'exact' && markedStart(session) === session.start;
+    const isStored = !entry.isUnsaved && match === 'exact' && withLegacyFlags(session) === session.start;
     entry.storedInputs = isStored ? session.inputs : null;
     entry.state ??= { ...original, start: session.start, inputs: session.inputs };
     this.current = entry;

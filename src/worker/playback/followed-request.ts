@@ -4,15 +4,15 @@
  */
 import { type FollowedPlace, lengthMs, stepIndexAt, stopOf } from '../../protocol/request-story.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import type { RetoldRequest } from '../../sandbox/history/retell-request.ts';
+import type { ReplayedRequest } from '../../sandbox/history/replay-request.ts';
 
 export class FollowedRequest {
-  readonly #retold: RetoldRequest;
+  readonly #retold: ReplayedRequest;
   /** Whether time plays again afterwards. */
   readonly wasPlaying: boolean;
   #ms = 0;
 
-  constructor(retold: RetoldRequest, wasPlaying: boolean) {
+  constructor(retold: ReplayedRequest, wasPlaying: boolean) {
     this.#retold = retold;
     this.wasPlaying = wasPlaying;
   }

@@ -4,7 +4,7 @@
  */
 
 import { t } from '@lingui/core/macro';
-import type { StoryPacing } from '../../diagnosis/tell.ts';
+import type { StoryPacing } from '../../diagnosis/select-story.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { ShownMessages } from '../../protocol/highlight.ts';
 import type { Pace, PaceChange, TimeState } from '../../protocol/worker-messages.ts';

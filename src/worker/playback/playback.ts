@@ -4,7 +4,7 @@
  */
 
 import { t } from '@lingui/core/macro';
-import type { Verdict } from '../../diagnosis/diagnosis.ts';
+import type { DiagnosisResult } from '../../diagnosis/diagnosis.ts';
 import type { AdvanceOptions } from '../../engine/cluster.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
@@ -12,7 +12,7 @@ import { storyRate } from '../../protocol/request-story.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { isAtDecision } from '../../protocol/story.ts';
 import type { AdvanceResult, LookTarget } from '../../protocol/worker-messages.ts';
-import type { RetoldRequest } from '../../sandbox/history/retell-request.ts';
+import type { ReplayedRequest } from '../../sandbox/history/replay-request.ts';
 import { noteOutages } from '../../sandbox/history/sample-outages.ts';
 import type { Target } from '../../sandbox/history/time-travel.ts';
 import { type Position, type RecordedInput, Replayer } from '../../sandbox/simulation/recording.ts';
@@ -344,7 +344,7 @@ export class Playback {
   }
 
   /** Plays a request's story, or pauses at `ms` of it. */
-  follow(retold: RetoldRequest, ms?: number): void {
+  follow(retold: ReplayedRequest, ms?: number): void {
     const { pacer, platform } = this.#host;
     this.#followed = new FollowedRequest(retold, this.#followed?.wasPlaying ?? pacer.isMeantToPlay);
     pacer.tick(platform.wallNow());
@@ -536,7 +536,7 @@ export class Playback {
   }
 
   /** Diagnoses a snapshot of the shown moment, and notes its outages and its story. */
-  diagnose(snapshot: Snapshot): Verdict {
+  diagnose(snapshot: Snapshot): DiagnosisResult {
     const { shown, isPast, branch } = this.loaded.travel;
     const verdict = diagnose(shown, snapshot);
     if (!isPast) noteOutages(branch, verdict.findings);

@@ -4,7 +4,7 @@
  */
 
 import { t } from '@lingui/core/macro';
-import type { Verdict } from '../../diagnosis/diagnosis.ts';
+import type { DiagnosisResult } from '../../diagnosis/diagnosis.ts';
 import type { EventId } from '../../protocol/events.ts';
 import { TRAFFIC_HORIZON, trafficScale } from '../../protocol/highlight.ts';
 import { TYPED_REQUEST_TIME, type TypedRequest } from '../../protocol/request-story.ts';
@@ -34,7 +34,7 @@ export interface PublisherHost extends WorldHost {
 /** The playback's knowledge of the moment that is shown. */
 interface ShownMoment {
   readonly followed: FollowedRequest | null;
-  diagnose(snapshot: Snapshot): Verdict;
+  diagnose(snapshot: Snapshot): DiagnosisResult;
 }
 
 /** A served cluster that no page watches is checked this often. */

@@ -1,6 +1,6 @@
 /** Turns the pacing of a story's current phase into a rate: slow enough to read the caption, and fast through waits. */
 
-import type { StoryPacing } from '../../diagnosis/tell.ts';
+import type { StoryPacing } from '../../diagnosis/select-story.ts';
 import type { Micros } from '../../protocol/events.ts';
 
 /** A wait that outlasts its caption is skipped by this factor. */

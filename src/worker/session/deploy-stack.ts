@@ -20,7 +20,7 @@ import type { FileSystem } from '../../shell/process.ts';
 import { HOME } from '../../shell/shell.ts';
 import { type Project, readProject } from '../../stacks/import/project.ts';
 import { folderOf, keyOf, keyOfGiven } from '../../stacks/import/project-files.ts';
-import { refusedDeployment, WORDS_OF_PROGRESS } from '../../stacks/import/read-import.ts';
+import { deploymentError, PROGRESS_LINE } from '../../stacks/import/read-import.ts';
 import { type StackScenario, scenarioForStack } from '../../stacks/import/scenario-for-stack.ts';
 import { maskingRefusals } from '../../stacks/masking/masks.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
@@ -233,7 +233,7 @@ async function runDeployment(
     source.abort();
     throw new CallError(t`the daemon does not answer`);
   }
-  const messages = stderr.text.split('\n').filter((line) => !WORDS_OF_PROGRESS.test(line));
-  if ((await ended) !== 0) throw refusedDeployment(project, start.imported!.name, messages.at(-1) ?? '');
+  const messages = stderr.text.split('\n').filter((line) => !PROGRESS_LINE.test(line));
+  if ((await ended) !== 0) throw deploymentError(project, start.imported!.name, messages.at(-1) ?? '');
   return messages;
 }

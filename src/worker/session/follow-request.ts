@@ -8,12 +8,12 @@ import { fieldsOf } from '../../protocol/untrusted.ts';
 import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import type { SessionContext } from './session-context.ts';
 
-const loadRetelling = () => requiredCode(() => import('../../sandbox/history/retell-request.ts'));
+const loadRetelling = () => requiredCode(() => import('../../sandbox/history/replay-request.ts'));
 
 /** Plays its story, or with `ms` pauses there. Returns false if there is no such request. */
 export async function followRequest(session: SessionContext, request: RequestRef, ms?: number): Promise<boolean> {
   if (session.isLed || session.follower()) throw new CallError(t`A request cannot be followed during a comparison.`);
-  const { retellRequest } = await loadRetelling();
+  const { replayRequest: retellRequest } = await loadRetelling();
   const playback = session.current();
   const { travel, routes } = playback.loaded;
   const run = request.copyOf === undefined ? travel.run : routes?.copiedRun(request.copyOf);
@@ -39,7 +39,7 @@ async function followOnSavedCopy(
   copy: unknown,
   ms: number,
 ): Promise<void> {
-  const [{ retellRequest }, { readSavedCopy }] = await Promise.all([
+  const [{ replayRequest: retellRequest }, { readSavedCopy }] = await Promise.all([
     loadRetelling(),
     requiredCode(() => import('../sharing/readers.ts')),
   ]);

@@ -63,7 +63,7 @@ function usedIn({ start, inputs, files: disks = {} }: Work): Files | null {
 function usedBy(request: ImportRequest, start: Start): { files: Files; services: string[] } | null {
   const found = loadedStack(start, request);
   if (!found) return null;
-  const { files } = usedFiles({ ...found.project, settled: new Map() }, found.loaded, start.hosts);
+  const { files } = usedFiles({ ...found.project, keptFiles: new Map() }, found.loaded, start.hosts);
   return { files, services: [...found.loaded.stack.services.keys()] };
 }
 

@@ -1,5 +1,5 @@
 /** Collects what the last command of a lab sheet has left in its terminal, so that it can be judged. */
-import { variablesOf } from '../../course/sheets/running/lacks.ts';
+import { variablesOf } from '../../course/sheets/running/missing-dependencies.ts';
 import type { CommandTrace } from '../../protocol/sheet-trial.ts';
 import { Screen } from '../../shell/text/screen.ts';
 import type { HostTerminal } from './host-terminal.ts';

@@ -9,7 +9,7 @@ import { utf8Bytes } from '../../lib/base64.ts';
 import type { CancelSignal } from '../../protocol/api.ts';
 import type { CommandFact } from '../../protocol/command-report.ts';
 import { type CommandRunner, completers, type TypedCommand } from '../../sandbox/commands/command-runner.ts';
-import { reportingTo, type ShellRoute } from '../../sandbox/commands/shell-route.ts';
+import { type ShellInterceptor, withFactListener } from '../../sandbox/commands/shell-route.ts';
 import { whyNotWritable } from '../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import type { EditedText, FileSystem } from '../../shell/process.ts';
@@ -26,7 +26,7 @@ export interface TerminalSize {
 export interface TerminalContext {
   hasPower(host: string): boolean;
   /** Without it, all commands run at the live end. */
-  routeOf?(host: string): ShellRoute;
+  routeOf?(host: string): ShellInterceptor;
   /** There is output for `take`. */
   onOutput(): void;
   /** A command line is run. */
@@ -98,7 +98,7 @@ export class HostTerminal {
   #isEditUnsaved = false;
   /** The facts that the last command has reported. */
   readonly facts = new Set<CommandFact>();
-  readonly #route: ShellRoute;
+  readonly #route: ShellInterceptor;
 
   constructor(
     host: string,
@@ -115,7 +115,7 @@ export class HostTerminal {
     this.#runner = runner;
     this.#write = write;
     this.#size = size;
-    this.#route = reportingTo((fact) => this.facts.add(fact), context.routeOf?.(host));
+    this.#route = withFactListener((fact) => this.facts.add(fact), context.routeOf?.(host));
     if (context.hasPower(host)) this.#begin(saved);
     else this.#reportPowerOff();
   }

@@ -10,7 +10,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { ClientConnection, ConnectCall, NetworkClient } from '../../protocol/network-call.ts';
 import type { LiveReads, TerminalWait } from '../../protocol/terminal-time.ts';
 import { writesSwarm } from '../../sandbox/commands/client-start.ts';
-import type { ShellRoute } from '../../sandbox/commands/shell-route.ts';
+import type { ShellInterceptor } from '../../sandbox/commands/shell-route.ts';
 import { MomentCopies } from '../../sandbox/copy/moment-copies.ts';
 import type { Trial, TrialPlatform } from '../../sandbox/copy/trial.ts';
 import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
@@ -30,7 +30,7 @@ export interface Playhead {
   crash(error: unknown): void;
 }
 
-export class PlayheadRoute implements ShellRoute {
+export class PlayheadRoute implements ShellInterceptor {
   readonly #playhead: Playhead;
   readonly #copies: MomentCopies;
   readonly #waits: CommandWaits;

@@ -5,7 +5,7 @@ import { microservicesFiles } from '../../content/examples/microservices.ts';
 import { playtest } from '../../course/playtest/playtest.ts';
 import { lessonDraft } from '../../course/sheets/lesson-draft.ts';
 import { readSheet } from '../../course/sheets/read-sheet.ts';
-import { troubleAmong } from '../../course/sheets/running/aftermath.ts';
+import { findStartProblem } from '../../course/sheets/running/start-problems.ts';
 import type { SheetDocument } from '../../course/sheets/sheet.ts';
 import { platform } from '../../testing/fixtures/lesson-player.ts';
 import { SheetPlayer } from './sheet-player.ts';
@@ -341,7 +341,7 @@ test.each(['postgres', 'alpine sleep 2', 'alpine sh -c "sleep 1; exit 255"'])(
       const snapshot = world.snapshot();
       const [{ id, running }] = snapshot.services;
       seen.add(running);
-      expect(troubleAmong([id], '', snapshot)).toBeDefined();
+      expect(findStartProblem([id], '', snapshot)).toBeDefined();
     }
     expect(seen).toEqual(new Set([0, 1]));
   },
@@ -353,7 +353,7 @@ test('a task that a power cut has ended did not fail to start', async () => {
   await runner.run('node1', 'docker-machine start node3', 200, 300);
   for (let step = 0; step < 60; step++) {
     await runner.driver.advance(world.now + 5e5);
-    expect(troubleAmong([world.snapshot().services[0].id], '', world.snapshot())).toBeUndefined();
+    expect(findStartProblem([world.snapshot().services[0].id], '', world.snapshot())).toBeUndefined();
   }
   expect(world.snapshot().tasks).toContainEqual(expect.objectContaining({ exitCode: 255 }));
 });
@@ -365,7 +365,7 @@ test.each([
 ])('a service that does not start says what happens next: %s', async (options, advice) => {
   const { runner, world } = sandbox();
   await runner.run('node1', `docker service create -d --name a ${options}; sleep 40`, 200, 300);
-  const trouble = troubleAmong([world.snapshot().services[0].id], '', world.snapshot());
+  const trouble = findStartProblem([world.snapshot().services[0].id], '', world.snapshot());
   expect(trouble.reason()).toContain('does not start');
   expect(trouble.advice).toEqual(advice);
 });

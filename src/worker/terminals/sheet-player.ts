@@ -1,27 +1,27 @@
 /** Plays a lab sheet in the terminals of a cluster of its own, as its buttons would. */
 import { t } from '@lingui/core/macro';
-import { needlessChoices } from '../../course/sheets/chosen-values.ts';
-import { commandsOf } from '../../course/sheets/commands.ts';
+import { obsoleteChoices } from '../../course/sheets/chosen-values.ts';
+import { splitCommands } from '../../course/sheets/commands.ts';
 import { filledText, fillIn } from '../../course/sheets/fill-in.ts';
 import { readSheet } from '../../course/sheets/read-sheet.ts';
-import { deployedBy, troubleAmong } from '../../course/sheets/running/aftermath.ts';
-import { Causes } from '../../course/sheets/running/causes.ts';
+import { RootCauseTracker } from '../../course/sheets/running/causes.ts';
 import {
-  code,
+  asInlineCode,
+  type CommandOutcome,
   commandCode,
+  type ExpectedOutput,
   errorAmong,
+  expectedOutputFor,
   isEndless,
-  judge,
+  judgeCommand,
   missingValue,
-  type Outcome,
-  type Printed,
-  printedFor,
   WORKS,
   worstOf,
 } from '../../course/sheets/running/outcomes.ts';
 import { repairFor } from '../../course/sheets/running/repairs.ts';
-import type { Part, Piece, Sheet, SheetDocument } from '../../course/sheets/sheet.ts';
-import { startOf } from '../../course/sheets/sheet-start.ts';
+import { deployedBy, findStartProblem } from '../../course/sheets/running/start-problems.ts';
+import type { FilledPiece, Sheet, SheetDocument, SheetPart } from '../../course/sheets/sheet.ts';
+import { scenarioOfSheet } from '../../course/sheets/sheet-scenario.ts';
 import type { PartVerdict } from '../../protocol/sheet-trial.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { type Sandbox, sandboxOf } from '../../sandbox/copy/sandbox.ts';
@@ -38,12 +38,13 @@ const SIZE = { columns: 400, rows: 50 };
 const STARTING_CHECKS = 2;
 
 /** With `isDone`, the command needs the user, but leaves nothing undone that later ones need. */
-type Played = Outcome & { isDone?: true };
+type Played = CommandOutcome & { isDone?: true };
 
-const saved = (failure: string | null): Outcome => (failure === null ? WORKS : { outcome: 'fails', reason: failure });
+const saved = (failure: string | null): CommandOutcome =>
+  failure === null ? WORKS : { outcome: 'fails', reason: failure };
 
 /** The commands of a block run without a pause, so its tasks may not be up yet. */
-const mayBeEarly = ({ lack, error }: Outcome): boolean =>
+const mayBeEarly = ({ lack, error }: CommandOutcome): boolean =>
   lack ? ['address', 'containers', 'container'].includes(lack.kind) : /leader|deadline|\b50\d\b/.test(error ?? '');
 
 export class SheetPlayer {
@@ -60,7 +61,7 @@ export class SheetPlayer {
     this.sheet = readSheet(document);
     this.#document = document;
     this.#values = { ...document.values };
-    const start = startOf(this.sheet, document);
+    const start = scenarioOfSheet(this.sheet, document);
     this.sandbox = sandboxOf(platform.createWorld(start), start, {}, platform);
     this.#yieldIfDue = createYield(platform, isCancelled);
     this.#terminals = new TerminalSessions(this.sandbox.runner, {
@@ -76,7 +77,7 @@ export class SheetPlayer {
 
   /** Throws `Cancelled`. */
   async *play(): AsyncGenerator<PartVerdict> {
-    const causes = new Causes();
+    const causes = new RootCauseTracker();
     try {
       for (const part of this.sheet.parts) {
         await this.#yieldIfDue();
@@ -94,12 +95,12 @@ export class SheetPlayer {
   }
 
   /** Returns a text with the values that the swarm has now. */
-  fill(text: string, host: string): Piece[] {
+  fill(text: string, host: string): FilledPiece[] {
     return fillIn(text, { sheet: this.sheet, host, snapshot: this.sandbox.world.snapshot(), values: this.#values });
   }
 
   /** Returns an outcome for each command, and a last one for what they have deployed. */
-  async #play(part: Part): Promise<Played[]> {
+  async #play(part: SheetPart): Promise<Played[]> {
     const { kind, text, host, path } = part;
     const terminal = this.#terminals.open(host, SIZE);
     if (!terminal)
@@ -112,7 +113,7 @@ export class SheetPlayer {
       ];
     const before = this.sandbox.world.snapshot();
     const outcomes: Played[] = [];
-    for (const [index, written] of (kind === 'file' ? [text] : commandsOf(text)).entries()) {
+    for (const [index, written] of (kind === 'file' ? [text] : splitCommands(text)).entries()) {
       let outcome = await this.#carryOut(terminal, part, written, index);
       if (outcome.outcome === 'fails' && outcomes.at(-1)?.outcome === 'works' && mayBeEarly(outcome)) {
         await this.#pass(READING_SECONDS);
@@ -130,7 +131,7 @@ export class SheetPlayer {
     return kind === 'command' ? [...outcomes, await this.#checkDeployed(terminal, text, before)] : outcomes;
   }
 
-  async #carryOut(terminal: HostTerminal, part: Part, written: string, index: number): Promise<Played> {
+  async #carryOut(terminal: HostTerminal, part: SheetPart, written: string, index: number): Promise<Played> {
     const { host } = part;
     if (terminal.state === null)
       return {
@@ -138,12 +139,12 @@ export class SheetPlayer {
         reason: t`${host} is powered off. Start it to get a prompt.`,
         lack: { kind: 'power', name: host },
       };
-    for (const key of needlessChoices(this.#values, this.sandbox.world.snapshot())) delete this.#values[key];
+    for (const key of obsoleteChoices(this.#values, this.sandbox.world.snapshot())) delete this.#values[key];
     const pieces = this.fill(written, host);
     const line = filledText(pieces);
     if (line === null) return missingValue(pieces);
     if (part.kind === 'file') return saved(terminal.save(part.path, line));
-    const outcome = await this.#run(terminal, line, printedFor(this.sheet, part, index));
+    const outcome = await this.#run(terminal, line, expectedOutputFor(this.sheet, part, index));
     const repair = repairFor(outcome.lack, line, traceOf(this.#terminals, terminal, line), this.#document, part);
     if (repair?.kind === 'download') return saved(terminal.save(repair.path, repair.text));
     if (repair?.kind === 'value' && !Object.hasOwn(this.#values, repair.key)) this.#values[repair.key] = repair.value;
@@ -151,7 +152,7 @@ export class SheetPlayer {
     return this.#carryOut(terminal, part, written, index);
   }
 
-  async #run(terminal: HostTerminal, line: string, printed: Printed): Promise<Played> {
+  async #run(terminal: HostTerminal, line: string, printed: ExpectedOutput): Promise<Played> {
     const command = commandCode(line);
     const editors = this.#openedEditors;
     const hasEnded = (): boolean => terminal.running === null;
@@ -163,17 +164,17 @@ export class SheetPlayer {
       const { isReading } = terminal;
       await this.#stop(terminal);
       if (isReading) return { outcome: 'needs-user', reason: t`${command} waits for you to type in the terminal.` };
-      const message = code(trace.lines.findLast((one) => !/^\d+\/\d+: *$/.test(one)) ?? '…');
+      const message = asInlineCode(trace.lines.findLast((one) => !/^\d+\/\d+: *$/.test(one)) ?? '…');
       if (!isEndless(line))
         return { outcome: 'fails', reason: t`${command} has not ended after five minutes: ${message}` };
-      const sofar = judge(line, true, trace, printed);
+      const sofar = judgeCommand(line, true, trace, printed);
       if (sofar.outcome === 'fails') return sofar;
       return { outcome: 'needs-user', reason: t`${command} runs until you press Ctrl-C.`, isDone: true };
     }
     if (this.#openedEditors > editors) return { outcome: 'needs-user', reason: t`${command} opens an editor.` };
     const end = terminal.typedEnd;
 
-    return judge(line, end === 0 || end === 'power-off', trace, printed);
+    return judgeCommand(line, end === 0 || end === 'power-off', trace, printed);
   }
 
   /** Runs a command that is not the sheet's, to explain a verdict. Returns no lines if it fails. */
@@ -197,13 +198,13 @@ export class SheetPlayer {
   }
 
   /** Some services only fail until their database is up. */
-  async #checkDeployed(terminal: HostTerminal, text: string, before: Snapshot): Promise<Outcome> {
+  async #checkDeployed(terminal: HostTerminal, text: string, before: Snapshot): Promise<CommandOutcome> {
     const { world } = this.sandbox;
-    const ids = commandsOf(text).flatMap((command) => deployedBy(command, before, world.snapshot()));
-    let trouble = troubleAmong(ids, text, world.snapshot());
+    const ids = splitCommands(text).flatMap((command) => deployedBy(command, before, world.snapshot()));
+    let trouble = findStartProblem(ids, text, world.snapshot());
     for (let wait = 0; trouble && wait < STARTING_CHECKS; wait++) {
       await this.#pass(READING_SECONDS);
-      trouble = troubleAmong(ids, text, world.snapshot());
+      trouble = findStartProblem(ids, text, world.snapshot());
     }
     if (!trouble) return WORKS;
     const log = trouble.logs ? await this.#ask(terminal, trouble.logs) : [];

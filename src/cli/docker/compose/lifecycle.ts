@@ -18,12 +18,12 @@ import { startContainers } from './start.ts';
 import { allOf, stopAndRemove, stopContainer } from './stop-and-remove.ts';
 
 /** Loads the project from its files, or reconstructs the named one from labels. */
-async function projectHere(context: CommandContext, services: readonly string[]): Promise<Project> {
+async function loadProject(context: CommandContext, services: readonly string[]): Promise<Project> {
   const { project, name } = await projectOrName(context, services);
   return project ?? orFail(withSelected(await projectFromLabels(context.api, name), services));
 }
 
-function secondsOf({ flags }: CommandContext): number | null {
+function timeoutSecondsOf({ flags }: CommandContext): number | null {
   return flags.changed(timeout) ? flags.get(timeout) : null;
 }
 
@@ -39,7 +39,7 @@ export async function down(context: CommandContext): Promise<number> {
   const containers = await containersOf(api, project.name, { all: true, ...(removesOrphans && { oneOff: 'too' }) });
   await withProgress(context, 'Running', async (progress) => {
     const operation = runOperation(context, project, progress);
-    const options = { seconds: secondsOf(context), volumes: flags.get(downFlags.volumes) };
+    const options = { seconds: timeoutSecondsOf(context), volumes: flags.get(downFlags.volumes) };
     await inDependencyOrder(project.services, 'backward', async (name) => {
       if (args.length > 0 && !args.includes(name)) return;
       await allOf(
@@ -52,7 +52,7 @@ export async function down(context: CommandContext): Promise<number> {
     if (isAnythingGone || containers.length > 0) return;
     const warning = `Warning: No resource found to remove for project "${project.name}".`;
     operation.warn(warning);
-    context.reports.ifUnchanged(warning);
+    context.reports.reportIfUnchanged(warning);
   });
   return 0;
 }
@@ -97,15 +97,15 @@ export async function stopServices(
 }
 
 export async function stop(context: CommandContext): Promise<number> {
-  const project = await projectHere(context, context.args);
+  const project = await loadProject(context, context.args);
   await withProgress(context, 'Stopping', (progress) =>
-    stopServices(runOperation(context, project, progress), project, context.args, secondsOf(context)),
+    stopServices(runOperation(context, project, progress), project, context.args, timeoutSecondsOf(context)),
   );
   return 0;
 }
 
 export async function start(context: CommandContext): Promise<number> {
-  const project = await projectHere(context, context.args);
+  const project = await loadProject(context, context.args);
   await withProgress(context, 'Running', (progress) => startContainers(runOperation(context, project, progress)));
   return 0;
 }
@@ -113,7 +113,7 @@ export async function start(context: CommandContext): Promise<number> {
 /** Also restarts the dependents that ask for it. */
 export async function restart(context: CommandContext): Promise<number> {
   const { api, args, flags } = context;
-  const project = await projectHere(context, []);
+  const project = await loadProject(context, []);
   orFail(withSelected(project, args));
   const names = new Set(args.length > 0 ? args : project.services.keys());
   const isDependent = (name: string): boolean =>
@@ -127,7 +127,7 @@ export async function restart(context: CommandContext): Promise<number> {
       await allOf(
         own.map(async (container) => {
           progress.event({ id: lineOf(container), status: 'working', statusText: 'Restarting' });
-          const seconds = secondsOf(context);
+          const seconds = timeoutSecondsOf(context);
           const query = { t: seconds === null ? undefined : String(seconds) };
           await api.post(`/containers/${container.Id}/restart`, { query });
           progress.event({ id: lineOf(container), status: 'done', statusText: 'Started' });
@@ -139,20 +139,20 @@ export async function restart(context: CommandContext): Promise<number> {
 }
 
 /** Applies an action to every running container of the services. */
-async function toEach(
+async function forEachContainer(
   context: CommandContext,
   title: string,
   containers: readonly ContainerSummary[],
-  words: { doing?: string; done: string },
+  statusTexts: { doing?: string; done: string },
   act: (container: ContainerSummary) => Promise<unknown>,
 ): Promise<void> {
   await withProgress(context, title, (progress) =>
     allOf(
       containers.map(async (container) => {
         const id = lineOf(container);
-        if (words.doing) progress.event({ id, status: 'working', statusText: words.doing });
+        if (statusTexts.doing) progress.event({ id, status: 'working', statusText: statusTexts.doing });
         await act(container);
-        progress.event({ id, status: 'done', statusText: words.done });
+        progress.event({ id, status: 'done', statusText: statusTexts.done });
       }),
     ),
   );
@@ -160,7 +160,7 @@ async function toEach(
 
 export async function kill(context: CommandContext): Promise<number> {
   const { api, args, flags } = context;
-  const project = await projectHere(context, args);
+  const project = await loadProject(context, args);
   const running = await containersOf(api, project.name, { oneOff: 'too', services: args });
   const known = flags.get(killFlags.removeOrphans)
     ? running
@@ -170,27 +170,29 @@ export async function kill(context: CommandContext): Promise<number> {
     return 0;
   }
   const query = { signal: flags.get(killFlags.signal) };
-  await toEach(context, 'Killing', known, { doing: 'Killing', done: 'Killed' }, ({ Id }) =>
+  await forEachContainer(context, 'Killing', known, { doing: 'Killing', done: 'Killed' }, ({ Id }) =>
     api.post(`/containers/${Id}/kill`, { query }),
   );
   return 0;
 }
 
-async function pauseOr(context: CommandContext, action: 'pause' | 'unpause'): Promise<number> {
+async function pauseOrUnpause(context: CommandContext, action: 'pause' | 'unpause'): Promise<number> {
   const { api, args } = context;
-  const project = await projectHere(context, args);
+  const project = await loadProject(context, args);
   const containers = await containersOf(api, project.name, { services: args });
   const [title, done] = action === 'pause' ? ['Pausing', 'Paused'] : ['Running', 'Unpaused'];
-  await toEach(context, title!, containers, { done: done! }, ({ Id }) => api.post(`/containers/${Id}/${action}`));
+  await forEachContainer(context, title!, containers, { done: done! }, ({ Id }) =>
+    api.post(`/containers/${Id}/${action}`),
+  );
   return 0;
 }
 
-export const pause = (context: CommandContext): Promise<number> => pauseOr(context, 'pause');
-export const unpause = (context: CommandContext): Promise<number> => pauseOr(context, 'unpause');
+export const pause = (context: CommandContext): Promise<number> => pauseOrUnpause(context, 'pause');
+export const unpause = (context: CommandContext): Promise<number> => pauseOrUnpause(context, 'unpause');
 
 export async function rm(context: CommandContext): Promise<number> {
   const { api, args, err, flags, out } = context;
-  const project = await projectHere(context, args);
+  const project = await loadProject(context, args);
   if (flags.get(rmFlags.stop))
     await withProgress(context, 'Stopping', (progress) => stopServices({ api, progress }, project, args, null));
   const all = await containersOf(api, project.name, { all: true, services: args });
@@ -203,7 +205,7 @@ export async function rm(context: CommandContext): Promise<number> {
   if (flags.get(rmFlags.force)) out(`${question}\n`);
   else if (!(await confirm(context, question))) return 0;
   const query = { force: flags.get(rmFlags.force) ? '1' : undefined, v: flags.get(rmFlags.volumes) ? '1' : undefined };
-  await toEach(context, 'Removing', stopped, { doing: 'Removing', done: 'Removed' }, ({ Id }) =>
+  await forEachContainer(context, 'Removing', stopped, { doing: 'Removing', done: 'Removed' }, ({ Id }) =>
     api.delete(`/containers/${Id}`, query),
   );
   return 0;

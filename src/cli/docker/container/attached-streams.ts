@@ -38,7 +38,7 @@ export async function attachStreams(
   });
   const isRaw = tty && stdin && process.stdin.isTerminal;
   if (isRaw) process.stdin.setRaw?.(true);
-  if (stdin) void pump(context, isRaw, stream.send, detach);
+  if (stdin) void forwardInput(context, isRaw, stream.send, detach);
   const ended = stream.done.finally(() => {
     if (isRaw) process.stdin.setRaw?.(false);
   });
@@ -58,7 +58,7 @@ export async function resizeTerminal({ api, process }: CommandContext, path: str
 }
 
 /** Forwards standard input until it ends or the user detaches. */
-async function pump(
+async function forwardInput(
   { process }: CommandContext,
   isRaw: boolean,
   send: (text: string | null) => void,

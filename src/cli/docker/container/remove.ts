@@ -34,7 +34,7 @@ async function runRemove(context: CommandContext): Promise<number> {
     else if (isForgiven) context.err(`${line}\n`);
     else errors.push(line);
   }
-  if (outcomes.some(({ isForgiven }) => isForgiven)) context.reports.forgave();
+  if (outcomes.some(({ isForgiven }) => isForgiven)) context.reports.recordNonFatalError();
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
 }
 

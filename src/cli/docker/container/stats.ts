@@ -18,7 +18,7 @@ const all = boolFlag({ name: 'all', shorthand: 'a', description: 'Show those tha
 const noStream = boolFlag({ name: 'no-stream', description: 'Show it once' });
 
 const PERIOD_MS = 500;
-const NOTE =
+const SIMULATION_NOTE =
   'swarmscope: these figures are simulated. CPU follows the label swarmscope.cpu, and memory is an estimate.';
 
 export const statsCommand: Command = {
@@ -60,7 +60,7 @@ interface StatsRow {
   isTruncated: boolean;
 }
 
-const known =
+const fromSample =
   (show: (reading: StatsSample) => string, unknown = '--') =>
   ({ reading, isGone }: StatsRow): string =>
     reading === null || isGone ? unknown : show(reading);
@@ -70,27 +70,27 @@ const statsListing: Listing<StatsRow> = {
   fields: {
     BlockIO: {
       header: 'BLOCK I/O',
-      value: known((reading) => pair(blockBytes(reading, 'read'), blockBytes(reading, 'write'))),
+      value: fromSample((reading) => sizePair(blockBytes(reading, 'read'), blockBytes(reading, 'write'))),
     },
-    CPUPerc: { header: 'CPU %', value: known((reading) => `${cpuPercent(reading).toFixed(2)}%`) },
+    CPUPerc: { header: 'CPU %', value: fromSample((reading) => `${cpuPercent(reading).toFixed(2)}%`) },
     Container: { header: 'CONTAINER', value: ({ container }) => container },
     ID: {
       header: 'CONTAINER ID',
       value: ({ reading, isTruncated }) => (isTruncated ? (reading?.id ?? '').slice(0, 12) : (reading?.id ?? '')),
     },
-    MemPerc: { header: 'MEM %', value: known((reading) => `${memoryPercent(reading).toFixed(2)}%`) },
-    MemUsage: { header: 'MEM USAGE / LIMIT', value: known(memoryText, '-- / --') },
+    MemPerc: { header: 'MEM %', value: fromSample((reading) => `${memoryPercent(reading).toFixed(2)}%`) },
+    MemUsage: { header: 'MEM USAGE / LIMIT', value: fromSample(memoryText, '-- / --') },
     Name: { header: 'NAME', value: ({ reading }) => reading?.name.slice(1) ?? '--' },
     NetIO: {
       header: 'NET I/O',
-      value: known((reading) => pair(netBytes(reading, 'rx_bytes'), netBytes(reading, 'tx_bytes'))),
+      value: fromSample((reading) => sizePair(netBytes(reading, 'rx_bytes'), netBytes(reading, 'tx_bytes'))),
     },
-    PIDs: { header: 'PIDS', value: known((reading) => String(reading.pids_stats.current ?? 0)) },
+    PIDs: { header: 'PIDS', value: fromSample((reading) => String(reading.pids_stats.current ?? 0)) },
   },
   table: '{{.ID}}\t{{.Name}}\t{{.CPUPerc}}\t{{.MemUsage}}\t{{.MemPerc}}\t{{.NetIO}}\t{{.BlockIO}}\t{{.PIDs}}',
 };
 
-const pair = (first: number, second: number): string =>
+const sizePair = (first: number, second: number): string =>
   `${formatDecimalSize(first, 3)} / ${formatDecimalSize(second, 3)}`;
 
 function memoryText({ memory_stats: { usage = 0, limit = 0, stats = {} } }: StatsSample): string {
@@ -102,9 +102,9 @@ function memoryPercent({ memory_stats: { usage = 0, limit = 0, stats = {} } }: S
 }
 
 function cpuPercent({ cpu_stats: now, precpu_stats: before }: StatsSample): number {
-  const own = now.cpu_usage.total_usage - before.cpu_usage.total_usage;
-  const whole = (now.system_cpu_usage ?? 0) - (before.system_cpu_usage ?? 0);
-  return own > 0 && whole > 0 ? (own / whole) * (now.online_cpus ?? 1) * 100 : 0;
+  const containerDelta = now.cpu_usage.total_usage - before.cpu_usage.total_usage;
+  const systemDelta = (now.system_cpu_usage ?? 0) - (before.system_cpu_usage ?? 0);
+  return containerDelta > 0 && systemDelta > 0 ? (containerDelta / systemDelta) * (now.online_cpus ?? 1) * 100 : 0;
 }
 
 function blockBytes({ blkio_stats }: StatsSample, operation: string): number {
@@ -117,25 +117,25 @@ function netBytes({ networks = {} }: StatsSample, key: 'rx_bytes' | 'tx_bytes'):
 }
 
 async function showStats(context: CommandContext): Promise<number> {
-  const view = new StatsCollector(context);
+  const collector = new StatsCollector(context);
   try {
-    if (context.args.length === 0) await view.followAll();
-    const failures = await view.followNamed(context.args);
+    if (context.args.length === 0) await collector.followAll();
+    const failures = await collector.followNamed(context.args);
     if (failures.length > 0) return context.fail(failures.join('\n'));
-    if (!context.flags.get(noStream)) return await redraw(context, view);
-    await view.complete();
-    return view.print();
+    if (!context.flags.get(noStream)) return await redraw(context, collector);
+    await collector.complete();
+    return collector.print();
   } finally {
-    view.close();
+    collector.close();
   }
 }
 
-async function redraw({ process, out }: CommandContext, view: StatsCollector): Promise<number> {
+async function redraw({ process, out }: CommandContext, collector: StatsCollector): Promise<number> {
   while (!process.signal.aborted) {
     await process.host.clock.sleep(PERIOD_MS, process.signal);
-    if (!process.signal.aborted && !(await view.update())) return 0;
+    if (!process.signal.aborted && !(await collector.update())) return 0;
     if (process.stdout.terminal) out('\x1b[H');
-    const status = view.print('\x1b[K');
+    const status = collector.print('\x1b[K');
     if (status !== 0) return status;
     if (process.stdout.terminal) out('\x1b[J');
   }
@@ -255,7 +255,7 @@ class StatsCollector {
     this.#context.out(isTerminal ? text.value.replaceAll('\n', `${lineEnd}\n`) : text.value);
     // Output with `--format` is for scripts, and gets no note. A terminal is redrawn, so it needs the note each time.
     const needsNote = !this.#context.flags.get(listFormatFlag) && (isTerminal || !this.#hasPrinted);
-    if (needsNote) this.#context.process.stderr.write(`${NOTE}${isTerminal ? lineEnd : ''}\n`);
+    if (needsNote) this.#context.process.stderr.write(`${SIMULATION_NOTE}${isTerminal ? lineEnd : ''}\n`);
     this.#hasPrinted = true;
     return 0;
   }

@@ -29,6 +29,6 @@ async function prune(context: CommandContext): Promise<number> {
   const query = { filters: filtersQuery(flags.get(filter)) };
   const { NetworksDeleted } = await api.post<{ NetworksDeleted: string[] | null }>('/networks/prune', { query });
   if (NetworksDeleted?.length) out(`Deleted Networks:\n${NetworksDeleted.map((name) => `${name}\n`).join('')}\n`);
-  context.reports.ifUnchanged('');
+  context.reports.reportIfUnchanged('');
   return 0;
 }

@@ -21,7 +21,7 @@ export async function updateNodes(
     if ('error' in changed) return context.fail(changed.error);
     if ('note' in changed) {
       context.out(`${changed.note}\n`);
-      context.reports.ifUnchanged(changed.note);
+      context.reports.reportIfUnchanged(changed.note);
       continue;
     }
     await context.api.post(`/nodes/${node.ID}/update`, {

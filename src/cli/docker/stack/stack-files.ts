@@ -77,9 +77,9 @@ export async function loadForDeployment(context: CommandContext): Promise<ParseR
 }
 
 function reportCause({ reports }: CommandContext, source: StackSource, message: string): void {
-  reports.lacks(neededFromDotEnv(source));
+  reports.recordMissingVariables(neededFromDotEnv(source));
   const configs = source.files.map(({ config }) => config);
-  reports.blame(keyMisfit(message, configs) ?? neededVariable(source));
+  reports.recordUsageError(keyMisfit(message, configs) ?? neededVariable(source));
 }
 
 /** Between them, these suit a number, a name, a duration and a path. */

@@ -7,19 +7,19 @@ import { LessonMistake } from './mistake.ts';
 import { lineCount } from './read-blocks.ts';
 
 /** The values of each placeholder, one per attempt. All lists have the same length. */
-export type Vary = Readonly<Record<string, readonly string[]>>;
+export type PlaceholderValues = Readonly<Record<string, readonly string[]>>;
 
 const PLACEHOLDER = /<<([\w-]+)>>/g;
 
-export const valueSetCount = (vary: Vary = {}): number => Object.values(vary)[0]?.length ?? 1;
+export const valueSetCount = (vary: PlaceholderValues = {}): number => Object.values(vary)[0]?.length ?? 1;
 
 /** Replaces each `<<name>>` in a text that begins on `firstLine`. Values have no line breaks, so no line moves. */
-export function withValues(text: string, firstLine: number, vary: Vary, attempt: number): string {
-  return text.replace(PLACEHOLDER, (mark, name: string, offset: number) => {
+export function fillPlaceholders(text: string, firstLine: number, vary: PlaceholderValues, attempt: number): string {
+  return text.replace(PLACEHOLDER, (placeholder, name: string, offset: number) => {
     if (Object.hasOwn(vary, name)) return vary[name]![attempt % valueSetCount(vary)]!;
     const names = Object.keys(vary).join(', ');
     const line = firstLine + lineCount(text.slice(0, offset));
-    throw new LessonMistake(line, t`“vary” has no values for ${mark}. Its names are: ${names}.`);
+    throw new LessonMistake(line, t`“vary” has no values for ${placeholder}. Its names are: ${names}.`);
   });
 }
 

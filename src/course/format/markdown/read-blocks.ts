@@ -4,7 +4,7 @@ import { Lexer, type MarkedToken, type Tokens } from 'marked';
 import { suggestSpellings } from '../../../lib/spelling-suggestions.ts';
 import { isTermId } from '../../glossary/glossary.ts';
 import { type Block, FIGURES, textsOf } from '../blocks.ts';
-import { isMove, moveOf } from '../move.ts';
+import { isMove, parseMove } from '../move.ts';
 import { checkLines, checkProse, isComment } from './check-support.ts';
 import { type ImageData, readImage, separateImages } from './images.ts';
 import { LessonMistake } from './mistake.ts';
@@ -19,7 +19,7 @@ export interface Located<Token = MarkedToken> {
 }
 
 /** The host names that actions may use, or null if they are not known before the lesson runs. */
-export type Hosts = ReadonlySet<string> | null;
+export type KnownHosts = ReadonlySet<string> | null;
 
 export const lineCount = (text: string): number => text.split('\n').length - 1;
 
@@ -49,11 +49,11 @@ function checkFence({ raw, text }: Tokens.Code, line: number): void {
 export const fenceName = (token: MarkedToken): string => (token.type === 'code' && token.lang?.split(/\s/)[0]) || '';
 
 /** Reads a block of actions, one per line. A line that ends with a backslash continues. */
-export function readMoves(block: Located<Tokens.Code>, hosts: Hosts): string[] {
+export function readMoves(block: Located<Tokens.Code>, hosts: KnownHosts): string[] {
   return locateMoves(block, hosts).map(({ token }) => token);
 }
 
-export function locateMoves({ token, line }: Located<Tokens.Code>, hosts: Hosts): Located<string>[] {
+export function locateMoves({ token, line }: Located<Tokens.Code>, hosts: KnownHosts): Located<string>[] {
   let next = line + 1;
   return token.text.split(/(?<!\\)\n/).flatMap((written) => {
     const at = next;
@@ -66,7 +66,7 @@ export function locateMoves({ token, line }: Located<Tokens.Code>, hosts: Hosts)
         at,
         t`“${shown}” is not an action. Write “node1: docker node ls”, “!power-off node1”, “wait 30” or “clients 2”.`,
       );
-    const move = moveOf(text);
+    const move = parseMove(text);
     if (move.kind === 'command' && hosts && !hosts.has(move.host) && !move.host.startsWith('{{')) {
       const { host } = move;
       throw new LessonMistake(at, t`This lesson has no host named ${host}.`);
@@ -76,7 +76,7 @@ export function locateMoves({ token, line }: Located<Tokens.Code>, hosts: Hosts)
 }
 
 /** Converts one token to a block. Throws `LessonMistake`. */
-export function readBlock({ token, line }: Located, hosts: Hosts): Block {
+export function readBlock({ token, line }: Located, hosts: KnownHosts): Block {
   if (token.type === 'image') return readImage({ token, line });
   const block = token.type === 'code' ? readFenced({ token, line }, hosts) : readProse({ token, line });
   for (const inline of textsOf(block).flat()) {
@@ -132,21 +132,21 @@ const LOOKALIKES = ['dot', 'dos', 'ron', 'rune', 'stp'];
 function checkLanguage(language: string, line: number): void {
   const word = language.toLowerCase();
   if (LOOKALIKES.includes(word)) return;
-  const meant =
+  const suggestion =
     RESERVED.find((name) => word === name || (name.length > 3 && word.startsWith(name))) ??
     suggestSpellings(word, RESERVED)[0];
-  if (meant === language)
+  if (suggestion === language)
     throw new LessonMistake(line, t`“${language}” is not a known kind of block here. Use “text” to show it as it is.`);
-  if (meant !== undefined)
+  if (suggestion !== undefined)
     throw new LessonMistake(
       line,
-      t`“${language}” is not a known kind of block. Write “${meant}”, or “text” to show it as it is.`,
+      t`“${language}” is not a known kind of block. Write “${suggestion}”, or “text” to show it as it is.`,
     );
 }
 
-function readFenced({ token, line }: Located<Tokens.Code>, hosts: Hosts): Block {
+function readFenced({ token, line }: Located<Tokens.Code>, hosts: KnownHosts): Block {
   const language = fenceName(token);
-  if (language === 'do') return { kind: 'buttons', moves: readMoves({ token, line }, hosts).map(moveOf) };
+  if (language === 'do') return { kind: 'buttons', moves: readMoves({ token, line }, hosts).map(parseMove) };
   if (language === 'figure') {
     if (/^\s*- /m.test(token.text))
       return { kind: 'managers', managers: readYaml(managersSchema, token.text, line + 1) };

@@ -7,21 +7,21 @@ export function readInline(source: string): Text {
   return Lexer.lexInline(source).map(inlineOf);
 }
 
-export function inlineOf(any: Token): Inline {
-  const token = any as MarkedToken;
+export function inlineOf(lexed: Token): Inline {
+  const token = lexed as MarkedToken;
   switch (token.type) {
     case 'codespan':
       return { kind: 'code', text: token.text };
     case 'strong':
-      return { kind: 'strong', text: wordsOf(token.tokens) };
+      return { kind: 'strong', text: plainTextOf(token.tokens) };
     case 'em':
-      return { kind: 'emphasis', text: wordsOf(token.tokens) };
+      return { kind: 'emphasis', text: plainTextOf(token.tokens) };
     case 'escape':
       return { kind: 'text', text: token.text };
     case 'br':
       return { kind: 'text', text: ' ' };
     case 'link': {
-      const text = wordsOf(token.tokens);
+      const text = plainTextOf(token.tokens);
       if (token.href.startsWith('#')) return { kind: 'term', text, term: token.href.slice(1) };
       // A bare address usually names a simulated host, so only an explicit link leaves the page.
       const isExternal = token.raw.startsWith('[') && token.href.startsWith('https://');
@@ -32,4 +32,4 @@ export function inlineOf(any: Token): Inline {
   }
 }
 
-const wordsOf = (tokens: readonly Token[]): string => tokens.map((token) => inlineOf(token).text).join('');
+const plainTextOf = (tokens: readonly Token[]): string => tokens.map((token) => inlineOf(token).text).join('');

@@ -7,10 +7,10 @@ import { scenarioNamed, scenarios } from '../../../content/scenarios/scenarios.t
 import type { Start } from '../../../protocol/start.ts';
 import type { Lesson } from '../lesson.ts';
 import { MAX_LESSON, MAX_STEPS } from '../lesson-schema.ts';
-import { checkNoPlaceholder, isPlainQuestion, stepsAsked, valueSetCount, withValues } from './attempts.ts';
+import { checkNoPlaceholder, fillPlaceholders, isPlainQuestion, stepsAsked, valueSetCount } from './attempts.ts';
 import { withoutImageData } from './images.ts';
 import { BadLesson, LessonMistake } from './mistake.ts';
-import { fenceName, type Hosts, type Located, lineCount, locateTokens, readMoves } from './read-blocks.ts';
+import { fenceName, type KnownHosts, type Located, lineCount, locateTokens, readMoves } from './read-blocks.ts';
 import { readStep } from './read-step.ts';
 import { readYaml } from './read-yaml.ts';
 import { frontMatterSchema } from './schemas.ts';
@@ -48,19 +48,19 @@ function readAttempt(
   const [head, opening = '', yaml = ''] = FRONT_MATTER.exec(source) ?? [];
   if (head === undefined)
     throw new LessonMistake(1, t`A lesson begins with its title and settings between two lines of “---”.`);
-  const { text: written, imageData } = withoutImageData(source.slice(head.length), lineCount(head) + 1);
-  if (lineCount(source) > MAX_LINES || written.length > MAX_BODY)
+  const { text: rawBody, imageData } = withoutImageData(source.slice(head.length), lineCount(head) + 1);
+  if (lineCount(source) > MAX_LINES || rawBody.length > MAX_BODY)
     throw new BadLesson(t`This lesson file is too large.`);
-  const front = readYaml(frontMatterSchema, yaml, lineCount(opening) + 1);
-  const { title, about, minutes, view, moment, images, pass, ask, vary, hide } = front;
-  const start = startOf(front);
-  const hosts: Hosts =
+  const settings = readYaml(frontMatterSchema, yaml, lineCount(opening) + 1);
+  const { title, about, minutes, view, moment, images, pass, ask, vary, hide } = settings;
+  const start = scenarioOf(settings);
+  const hosts: KnownHosts =
     moment !== undefined || source.includes('machine create') || source.includes('!machine-create')
       ? null
       : new Set(start.hosts.map(({ name }) => name));
 
   if (vary) checkNoPlaceholder(head);
-  const body = vary ? withValues(written, lineCount(head) + 1, vary, attempt) : written;
+  const body = vary ? fillPlaceholders(rawBody, lineCount(head) + 1, vary, attempt) : rawBody;
   if (body.length > MAX_BODY) throw new BadLesson(t`This lesson file is too large.`);
 
   const tokens = locateTokens(body, lineCount(head) + 1, imageData);
@@ -70,7 +70,7 @@ function readAttempt(
   if (headings.length > MAX_STEPS)
     throw new LessonMistake(tokens[headings[MAX_STEPS]!]!.line, t`A lesson can have at most ${MAX_STEPS} steps.`);
   const sections = [0, ...headings].map((at, index) => tokens.slice(at, headings[index]));
-  const { setup, files } = readPreparation(sections[0]!, hosts);
+  const { setup, files } = readPreamble(sections[0]!, hosts);
   const steps = sections
     .slice(1)
     .map(([heading, ...rest]) => readStep(heading as Located<Tokens.Heading>, rest, hosts));
@@ -107,7 +107,7 @@ function lineOfSetting(frontMatter: string, key: string): number {
   return Math.max(1, frontMatter.split('\n').findIndex((line) => line.startsWith(`${key}:`)) + 1);
 }
 
-function startOf({ title, start, cluster, moment }: v.InferOutput<typeof frontMatterSchema>): Start {
+function scenarioOf({ title, start, cluster, moment }: v.InferOutput<typeof frontMatterSchema>): Start {
   if ([start, cluster, moment].filter((given) => given !== undefined).length > 1)
     throw new LessonMistake(1, t`Give only one of “start”, “cluster” and “moment”.`);
   if (cluster) return lessonScenario(title, cluster);
@@ -115,7 +115,10 @@ function startOf({ title, start, cluster, moment }: v.InferOutput<typeof frontMa
 }
 
 /** Reads what precedes the first step: the setup, and files for the home directories. */
-function readPreparation(tokens: readonly Located[], hosts: Hosts): { setup: string[]; files: Record<string, string> } {
+function readPreamble(
+  tokens: readonly Located[],
+  hosts: KnownHosts,
+): { setup: string[]; files: Record<string, string> } {
   const setup: string[] = [];
   const files: [string, string][] = [];
   for (const { token, line } of tokens) {

@@ -5,11 +5,11 @@ import type { Block } from '../blocks.ts';
 import { type Step, solutionOf } from '../lesson.ts';
 import { isPuzzleMove } from '../puzzle-rules.ts';
 import { LessonMistake } from './mistake.ts';
-import { fenceName, type Hosts, type Located, readBlock, readMoves } from './read-blocks.ts';
+import { fenceName, type KnownHosts, type Located, readBlock, readMoves } from './read-blocks.ts';
 import { readYaml } from './read-yaml.ts';
 import { goalsSchema, hintsSchema, predictionSchema, stepSettingsSchema } from './schemas.ts';
 
-type Reader = (block: Located<Tokens.Code>, hosts: Hosts) => Partial<Step>;
+type Reader = (block: Located<Tokens.Code>, hosts: KnownHosts) => Partial<Step>;
 
 const readers: Readonly<Record<string, Reader>> = {
   step({ token, line }) {
@@ -26,9 +26,9 @@ const readers: Readonly<Record<string, Reader>> = {
   },
   predict({ token, line }) {
     const { question, answers, ...settings } = readYaml(predictionSchema, token.text, line + 1);
-    const rights = answers.flatMap((answer, index) => (answer.right ? [index] : []));
-    const right = rights.length === 1 ? rights[0]! : rights;
-    const because = rights.map((index) => answers[index]!.feedback).join(' ');
+    const correctIndexes = answers.flatMap((answer, index) => (answer.right ? [index] : []));
+    const right = correctIndexes.length === 1 ? correctIndexes[0]! : correctIndexes;
+    const because = correctIndexes.map((index) => answers[index]!.feedback).join(' ');
     const feedback = answers.map((answer) => answer.feedback ?? because);
     return { predict: { question, answers: answers.map(({ say }) => say), right, because, feedback, ...settings } };
   },
@@ -38,7 +38,7 @@ const readers: Readonly<Record<string, Reader>> = {
 };
 
 /** Builds a step from its heading and the tokens below it. Throws `LessonMistake`. */
-export function readStep(heading: Located<Tokens.Heading>, tokens: readonly Located[], hosts: Hosts): Step {
+export function readStep(heading: Located<Tokens.Heading>, tokens: readonly Located[], hosts: KnownHosts): Step {
   const blocks: Block[] = [];
   const step: Step = { title: heading.token.text, text: [], blocks };
   const seen = new Set<string>();

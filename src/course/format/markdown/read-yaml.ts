@@ -31,7 +31,7 @@ export function readYaml<Schema extends v.GenericSchema>(
   if (result.success) return result.output;
   const [issue] = result.issues;
   const keys = issue.path?.map(({ key }) => key) ?? [];
-  throw new LessonMistake(lineAt(offsetOf(document.contents, keys)), problemOf(issue, keys));
+  throw new LessonMistake(lineAt(offsetOf(document.contents, keys)), issueText(issue, keys));
 }
 
 /** Returns the number of lines that precede an item of a list. */
@@ -63,7 +63,7 @@ function offsetOf(root: unknown, keys: readonly unknown[]): number {
   return offset;
 }
 
-function problemOf(issue: v.BaseIssue<unknown>, keys: readonly unknown[]): string {
+function issueText(issue: v.BaseIssue<unknown>, keys: readonly unknown[]): string {
   const field = String(keys.findLast((key) => typeof key === 'string') ?? '');
   const { expected, received } = issue;
   if (issue.type === 'check') return issue.message;

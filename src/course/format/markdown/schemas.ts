@@ -3,8 +3,8 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { maxMachines, scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { type LessonView, PANELS } from '../lesson.ts';
-import { checkSchema, formatNumber, list, MAX_LESSON, MAX_STEPS, name, paragraph, text } from '../lesson-schema.ts';
-import { type AskedDrawings, DRAWINGS, PAGE_PARTS } from '../page-parts.ts';
+import { checkSchema, formatVersion, list, MAX_LESSON, MAX_STEPS, name, paragraph, text } from '../lesson-schema.ts';
+import { DRAWINGS, PAGE_PARTS, type RequestedDrawings } from '../page-parts.ts';
 
 const MAX_LIST = 40;
 const MAX_REPLICAS = 1000;
@@ -93,7 +93,7 @@ const vary = v.pipe(
 const pageParts = v.optional(list(v.picklist(PAGE_PARTS), PAGE_PARTS.length));
 
 export const frontMatterSchema = v.strictObject({
-  swarmscopeLesson: formatNumber(2, () => t`This lesson was made with a different version of Swarmscope.`),
+  swarmscopeLesson: formatVersion(2, () => t`This lesson was made with a different version of Swarmscope.`),
   title: name,
   about: v.optional(name, ''),
   minutes: v.optional(between(1, 600)),
@@ -128,7 +128,9 @@ const drawing = v.pipe(
 
 const drawings = v.pipe(
   list(drawing, DRAWINGS.length),
-  v.transform((all): AskedDrawings => Object.fromEntries(all.map(([first, ...subject]) => [first, subject.join(' ')]))),
+  v.transform(
+    (all): RequestedDrawings => Object.fromEntries(all.map(([first, ...subject]) => [first, subject.join(' ')])),
+  ),
 );
 
 export const stepSettingsSchema = v.strictObject({

@@ -2,18 +2,18 @@
 import { Document, isMap, visit } from 'yaml';
 import { writeFault } from '../../../protocol/fault-syntax.ts';
 import type { Text } from '../blocks.ts';
-import { blocksOf, type Lesson, type LessonView, type Prediction, rightAnswers, type Step } from '../lesson.ts';
+import { blocksOf, correctAnswers, type Lesson, type LessonView, type Prediction, type Step } from '../lesson.ts';
 import type { Move } from '../move.ts';
 import { VIEWS } from './schemas.ts';
 
 /** Writes what the form can hold. A lesson that was read from Markdown has its `source` instead. */
 export function writeMarkdownLesson({ title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
-  const begins = moment === undefined ? { start: start.name } : { moment };
-  const front = yaml({ swarmscopeLesson: 2, title, about: about || undefined, view: tabOf(lens), ...begins });
+  const startFields = moment === undefined ? { start: start.name } : { moment };
+  const front = yaml({ swarmscopeLesson: 2, title, about: about || undefined, view: tabNameOf(lens), ...startFields });
   return `${[`---\n${front}\n---`, ...steps.flatMap(stepParts)].join('\n\n')}\n`;
 }
 
-/** The inverse of `moveOf`. */
+/** The inverse of `parseMove`. */
 export function writeMove(move: Move): string {
   switch (move.kind) {
     case 'command':
@@ -36,7 +36,7 @@ function stepParts(step: Step): string[] {
   });
   return [
     `## ${oneLine(title)}`,
-    ...(kind || lens ? [fenced('step', yaml({ kind, view: tabOf(lens) }))] : []),
+    ...(kind || lens ? [fenced('step', yaml({ kind, view: tabNameOf(lens) }))] : []),
     ...joinButtons(contents),
     ...(goals?.length ? [fenced('goals', yaml(goals))] : []),
     ...(hints?.length ? [fenced('hints', yaml(hints))] : []),
@@ -58,10 +58,14 @@ function joinButtons(parts: readonly string[]): string[] {
 
 function question(predict: Prediction): object {
   const { question, answers, because } = predict;
-  const rights = rightAnswers(predict);
+  const correctIndexes = correctAnswers(predict);
   return {
     question,
-    answers: answers.map((say, index) => ({ say, ...(rights.includes(index) && { right: true }), feedback: because })),
+    answers: answers.map((say, index) => ({
+      say,
+      ...(correctIndexes.includes(index) && { right: true }),
+      feedback: because,
+    })),
   };
 }
 
@@ -88,4 +92,4 @@ function yaml(value: object): string {
 
 const fenced = (name: string, text: string): string => `\`\`\`${name}\n${text}\n\`\`\``;
 const oneLine = (text: string): string => text.replace(/[\r\n]+/g, ' ').trim();
-const tabOf = (view?: LessonView): string | undefined => Object.entries(VIEWS).find(([, id]) => id === view)?.[0];
+const tabNameOf = (view?: LessonView): string | undefined => Object.entries(VIEWS).find(([, id]) => id === view)?.[0];

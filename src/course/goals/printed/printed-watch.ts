@@ -18,7 +18,7 @@
 import { t } from '@lingui/core/macro';
 import type { Verdict } from '../../../protocol/verdict.ts';
 import type { HistoryCheck } from '../../format/check.ts';
-import { editsInPlace, filesWrittenBy, PICKING, rewriterIn, templateSupplies } from './rewriting.ts';
+import { editsInPlace, filesWrittenBy, rewriterIn, SELECTING_FILTERS, templateSupplies } from './rewriting.ts';
 import { baseName, type SimpleCommand, simpleCommands } from './simple-commands.ts';
 
 type PrintedCheck = Extract<HistoryCheck, { printed: string }>;
@@ -28,9 +28,11 @@ const ESCAPES = /\u001b\[[0-9;?]*[A-Za-z]/g;
 const OUTPUT_TAIL = 400;
 
 /** The programs that get their output from a daemon, a container or the network. */
-const ASKING = 'docker docker-compose ssh curl wget nc ping dig nslookup openssl ip ss journalctl'.split(' ');
+const QUERYING_PROGRAMS = 'docker docker-compose ssh curl wget nc ping dig nslookup openssl ip ss journalctl'.split(
+  ' ',
+);
 /** Matches `echo` or `printf` with arguments, unless it only feeds Docker, as in `echo secret | docker login`. */
-const OWN_TEXT = /\b(echo|printf) +(?![ ;&|]|[^;&|\n]*\| *(sudo +)?docker )./;
+const ECHOES_TEXT = /\b(echo|printf) +(?![ ;&|]|[^;&|\n]*\| *(sudo +)?docker )./;
 /** Captures the name of a function or alias that a line defines. */
 const DEFINITION = /(?:function|alias) +([\w-]+)|([\w-]+) *\(\) *[{(]/g;
 
@@ -65,7 +67,7 @@ export class PrintedWatch {
   }
 
   noteCommand(host: string, command: string): void {
-    const reason = this.#objection(command);
+    const reason = this.#rejectionReason(command);
     this.#tails.delete(host);
     if (reason) this.#ignored.set(host, reason);
     else this.#ignored.delete(host);
@@ -83,64 +85,64 @@ export class PrintedWatch {
   }
 
   /** Returns why the output of this line does not count, or null if it does. */
-  #objection(command: string): string | null {
-    const isOwn = this.#stepCommands.includes(command.trim());
+  #rejectionReason(command: string): string | null {
+    const isStepCommand = this.#stepCommands.includes(command.trim());
     const line = command.replace(/(^|\s)#.*/g, '');
-    const commands = isOwn ? [] : simpleCommands(command);
+    const commands = isStepCommand ? [] : simpleCommands(command);
     const echoReason =
-      !isOwn && OWN_TEXT.test(line) ? t`The output of a line with echo or printf does not count.` : null;
-    const written = spells(command, this.#check.printed) ? typedText() : echoReason;
-    const forgery = this.#followText(commands, written !== null);
-    const reason = written ?? forgery;
+      !isStepCommand && ECHOES_TEXT.test(line) ? t`The output of a line with echo or printf does not count.` : null;
+    const typedReason = containsText(command, this.#check.printed) ? typedTextReason() : echoReason;
+    const forgery = this.#followText(commands, typedReason !== null);
+    const reason = typedReason ?? forgery;
     if (reason) for (const [, name, other] of line.matchAll(DEFINITION)) this.#forged.add(name ?? other!);
-    if (reason || isOwn) return reason;
-    const asks = line.split(/[\s;&|()`"']+/).some((word) => this.#isExpected(baseName(word)));
-    return asks ? null : t`That output does not count, because the command did not ask the cluster.`;
+    if (reason || isStepCommand) return reason;
+    const queriesCluster = line.split(/[\s;&|()`"']+/).some((word) => this.#isExpected(baseName(word)));
+    return queriesCluster ? null : t`That output does not count, because the command did not ask the cluster.`;
   }
 
   /** Notes the files that get the student's own text. Returns the reason if such text can reach the terminal. */
   #followText(commands: readonly SimpleCommand[], writesText: boolean): string | null {
-    let first: string | null = null;
-    let flowing: string | null = null;
+    let firstReason: string | null = null;
+    let pipedReason: string | null = null;
     for (const [index, command] of commands.entries()) {
-      flowing = this.#forgery(command) ?? (command.isPiped && command.words[0] !== 'docker' ? flowing : null);
+      pipedReason = this.#forgery(command) ?? (command.isPiped && command.words[0] !== 'docker' ? pipedReason : null);
       for (const file of [...command.writes, ...filesWrittenBy(command.words)]) {
-        if (flowing || writesText) this.#forged.add(file);
+        if (pipedReason || writesText) this.#forged.add(file);
         else this.#forged.delete(file);
       }
       const isShown = command.writes.length === 0 && !editsInPlace(command.words) && !commands[index + 1]?.isPiped;
-      if (isShown) first ??= flowing;
+      if (isShown) firstReason ??= pipedReason;
     }
-    return first;
+    return firstReason;
   }
 
   /** Returns the reason if this command can print text that the cluster has not given. */
-  #forgery({ words, isPiped, hasOwnInput }: SimpleCommand): string | null {
+  #forgery({ words, isPiped, hasHereDocument: hasOwnInput }: SimpleCommand): string | null {
     const [program] = words;
     if (!program || this.#stepParts.some((own) => own.words.join() === words.join())) return null;
-    const isUnknownFilter = isPiped && !PICKING.includes(program) && !this.#isExpected(program);
+    const isUnknownFilter = isPiped && !SELECTING_FILTERS.includes(program) && !this.#isExpected(program);
     const filter = rewriterIn(words) ?? (isUnknownFilter ? program : undefined);
     if (filter) return t`That output does not count, because ${filter} can change its text.`;
     // The files and input of a program that asks the cluster are part of the question.
-    const asks = ASKING.includes(program);
+    const queriesCluster = QUERYING_PROGRAMS.includes(program);
     const isTyped =
-      (hasOwnInput && !asks) ||
-      (asks ? [program] : words).some((word) => this.#forged.has(baseName(word))) ||
+      (hasOwnInput && !queriesCluster) ||
+      (queriesCluster ? [program] : words).some((word) => this.#forged.has(baseName(word))) ||
       words.some((word) => templateSupplies(word, this.#check.printed));
-    return isTyped ? typedText() : null;
+    return isTyped ? typedTextReason() : null;
   }
 
   /** Returns true if the program queries the cluster, the step's commands use it, or the step has no commands. */
   #isExpected(program: string): boolean {
     const parts = this.#stepParts;
-    return parts.length === 0 || ASKING.includes(program) || parts.some(({ words }) => words[0] === program);
+    return parts.length === 0 || QUERYING_PROGRAMS.includes(program) || parts.some(({ words }) => words[0] === program);
   }
 }
 
-const typedText = (): string => t`Text that you type yourself does not count.`;
+const typedTextReason = (): string => t`Text that you type yourself does not count.`;
 
 /** Returns true if the command contains the text, other than to search for it. */
-function spells(command: string, text: string): boolean {
+function containsText(command: string, text: string): boolean {
   const plain = (words: string): string => words.replace(/["'\\{}]/g, '').replace(/\s+/g, ' ');
   return plain(command.replace(/\|\s*grep [^|;&]*/g, '')).includes(plain(text));
 }

@@ -2,7 +2,7 @@
 import { baseName } from './simple-commands.ts';
 
 /** The filters that may follow a pipe. They only select, sort or format, unless `REWRITES` says otherwise. */
-export const PICKING =
+export const SELECTING_FILTERS =
   'grep egrep fgrep head tail cut sort uniq wc column cat tac tee less more nl fold fmt read sed awk tr jq'.split(' ');
 
 /** For each filter that can also write text of its own, tests whether it does so with these arguments. */
@@ -32,37 +32,38 @@ export const editsInPlace = ([program, ...args]: readonly string[]): boolean =>
 const operands = (args: readonly string[]): string[] => args.filter((arg) => !/^-./.test(arg));
 
 /** Matches a substitution that puts back only blanks and what it has matched, or else an address. */
-const SED_PICK = /s([^\w\s\\])(?:\\.|(?!\1)[^\\])*\1(?:\s|&|\\[\dnt])*\1[gipI\d]*|\/(?:\\.|[^\\/])*\/I?/g;
+const SED_SELECTION = /s([^\w\s\\])(?:\\.|(?!\1)[^\\])*\1(?:\s|&|\\[\dnt])*\1[gipI\d]*|\/(?:\\.|[^\\/])*\/I?/g;
 
 function sedRewrites(args: readonly string[]): boolean {
   if (args.some((arg) => /^(-[Enr]*f|--file|--expression=|-[Enr]*e.)/.test(arg))) return true;
   const named = args.filter((_, index) => /^(-[Enr]*e|--expression)$/.test(args[index - 1] ?? ''));
   const scripts = named.length > 0 ? named : operands(args).slice(0, 1);
-  return scripts.some((script) => /[^\d\s;,$!{}+~dnpq]/.test(script.replace(SED_PICK, '')));
+  return scripts.some((script) => /[^\d\s;,$!{}+~dnpq]/.test(script.replace(SED_SELECTION, '')));
 }
 
 /** Matches the constants in awk and jq that only select: comparisons, searches, indexes and field numbers. */
-const CHOOSING =
+const SELECTING_CONSTANT =
   /([=!]=|[<>]=?|~)\s*("[^"]*"|[\d.]+)|\b(test|contains|startswith|endswith|has|split)\("[^"]*"\)|\/(\\.|[^\\/"])+\/|\[("[^"]*"|[\d:-]+)\]|\$\d+|NF\s*-\s*\d+/g;
 /** Matches the interpolations, escapes and placeholders of a string. */
 const NOT_LITERAL = /\\\([^)]*\)|\\[nt]|%[-\d.]*[sdf]/g;
-const CONVERTING = /\b(g?sub|gensub|to(upper|lower)|ascii_\w+case|implode|system|getline|ENVIRON|ENV|env)\b|@base64d/;
+const CONVERTING_FUNCTION =
+  /\b(g?sub|gensub|to(upper|lower)|ascii_\w+case|implode|system|getline|ENVIRON|ENV|env)\b|@base64d/;
 
 function scriptRewrites(args: readonly string[]): boolean {
   if (args.some((arg) => /^(-v|-f|--arg|--from-file|\w+=[^=])/.test(arg))) return true;
   const [script = ''] = operands(args.filter((_, index) => args[index - 1] !== '-F'));
-  const rest = script.replace(CHOOSING, '').replace(NOT_LITERAL, '');
+  const rest = script.replace(SELECTING_CONSTANT, '').replace(NOT_LITERAL, '');
   const strings = rest.match(/"[^"]*"/g) ?? [];
-  return CONVERTING.test(rest) || /\b\d/.test(rest) || strings.some((string) => /\w/.test(string));
+  return CONVERTING_FUNCTION.test(rest) || /\b\d/.test(rest) || strings.some((string) => /\w/.test(string));
 }
 
-const ACTION = /\{\{.*?\}\}/g;
+const TEMPLATE_ACTION = /\{\{.*?\}\}/g;
 
 /** Returns true if this argument is a Go template whose own words make up some of the text. */
 export function templateSupplies(argument: string, text: string): boolean {
-  const actions = argument.match(ACTION);
+  const actions = argument.match(TEMPLATE_ACTION);
   if (!actions) return false;
-  const literals = argument.replace(/^(--format=|-f=?)?(table )?/, '').split(ACTION);
+  const literals = argument.replace(/^(--format=|-f=?)?(table )?/, '').split(TEMPLATE_ACTION);
   const constants = actions.flatMap((action) => (action.includes('index ') ? [] : (action.match(/"[^"]*"/g) ?? [])));
   const pieces = [...literals, ...constants].map((piece) =>
     piece

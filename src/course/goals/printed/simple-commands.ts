@@ -6,7 +6,7 @@ export interface SimpleCommand {
   /** Its input is the output of the command before it. */
   isPiped: boolean;
   /** It reads a here document or a here string. */
-  hasOwnInput: boolean;
+  hasHereDocument: boolean;
   /** The names of the files to which its output is redirected. */
   writes: string[];
 }
@@ -26,21 +26,27 @@ export const baseName = (path: string): string => path.slice(path.lastIndexOf('/
 
 /** Includes the commands in substitutions, and those in the quoted argument of `sh -c`, `ssh` and the like. */
 export function simpleCommands(line: string): SimpleCommand[] {
-  const begin = (isPiped: boolean): SimpleCommand => ({ words: [], isPiped, hasOwnInput: false, writes: [] });
-  const commands = [begin(false)];
-  let isTarget = false;
+  const emptyCommand = (isPiped: boolean): SimpleCommand => ({
+    words: [],
+    isPiped,
+    hasHereDocument: false,
+    writes: [],
+  });
+  const commands = [emptyCommand(false)];
+  let isRedirectTarget = false;
   for (const [token] of line.replaceAll('\\\n', '').replace(HERE_DOCUMENT, '$1').matchAll(TOKEN)) {
     const command = commands.at(-1)!;
     const word = token.replace(QUOTED, '$1$2$3');
     if (/^(#|\d*[<>]&|<$)/.test(token)) continue;
-    if (token.startsWith('<<')) command.hasOwnInput = true;
-    else if (/^[\d&]?>/.test(token)) isTarget = true;
-    else if (token === '|' || token === '|&') commands.push(begin(true));
-    else if (/^(\|\||\$?\(|[;&)`\n])$/.test(token)) commands.push(begin(command.isPiped && command.words.length === 0));
-    else if (!isTarget) command.words.push(word);
+    if (token.startsWith('<<')) command.hasHereDocument = true;
+    else if (/^[\d&]?>/.test(token)) isRedirectTarget = true;
+    else if (token === '|' || token === '|&') commands.push(emptyCommand(true));
+    else if (/^(\|\||\$?\(|[;&)`\n])$/.test(token))
+      commands.push(emptyCommand(command.isPiped && command.words.length === 0));
+    else if (!isRedirectTarget) command.words.push(word);
     else {
       if (!word.startsWith('/dev/')) command.writes.push(baseName(word));
-      isTarget = false;
+      isRedirectTarget = false;
     }
   }
   return commands.flatMap((command) => {

@@ -9,7 +9,7 @@ import type { Passage } from '../passage.ts';
 import { PURPOSES } from './purposes.ts';
 
 /** The weight of commands that are not about Swarm. */
-const OTHER_WEIGHT = 0.55;
+const NON_SWARM_WEIGHT = 0.55;
 const FLAG_WEIGHT = 0.9;
 
 /** `lessons` are the passages in which to look for examples. */
@@ -17,8 +17,9 @@ export function commandPassages(lessons: readonly Passage[]): Passage[] {
   const examples = examplesIn(lessons);
   const passages = new Map<string, Passage>();
   for (const top of dockerCommands) {
-    const isSwarms = swarmCommands.some((one) => one === top);
-    const weightOf = (purpose?: string): number => (isSwarms || purpose || top.name === 'network' ? 1 : OTHER_WEIGHT);
+    const isSwarmCommand = swarmCommands.some((one) => one === top);
+    const weightOf = (purpose?: string): number =>
+      isSwarmCommand || purpose || top.name === 'network' ? 1 : NON_SWARM_WEIGHT;
     for (const { command, path } of commandsIn(top, 'docker')) {
       const uses = examples.filter(({ line }) => `${line} `.startsWith(`${path} `));
       const purpose = PURPOSES[path.slice('docker '.length)];
@@ -31,13 +32,13 @@ export function commandPassages(lessons: readonly Passage[]): Passage[] {
         command: path,
         weight: weightOf(purpose),
         ...(purpose && { purpose }),
-        ...illustrated(uses[0], path),
+        ...exampleFields(uses[0], path),
       });
       for (const flag of command.flags.filter(({ hidden }) => !hidden)) {
         const title = `--${flag.name}`;
         const purpose = PURPOSES[`${top.name} ${title}`];
         // `create` and `update` share most of their flags.
-        const key = `${isSwarms || purpose ? top.name : ''} ${title} ${flag.description}`;
+        const key = `${isSwarmCommand || purpose ? top.name : ''} ${title} ${flag.description}`;
         const known = passages.get(key);
         const use = uses.find(({ line }) =>
           line.split(/[ =]/).some((word) => word === title || word === `-${flag.shorthand}`),
@@ -49,7 +50,7 @@ export function commandPassages(lessons: readonly Passage[]): Passage[] {
           command: path,
           weight: weightOf(purpose) * (purpose ? 1 : FLAG_WEIGHT),
           ...(purpose && { purpose }),
-          ...illustrated(use, path),
+          ...exampleFields(use, path),
           ...known,
           source: known ? `${known.source}, ${path}` : path,
         });
@@ -67,7 +68,7 @@ function machinePassages(): Passage[] {
     source: '',
     text: `${description}\n\`${path} ${usage}\``,
     command: path,
-    weight: OTHER_WEIGHT,
+    weight: NON_SWARM_WEIGHT,
   });
   return [
     { ...passageOf('docker-machine', MACHINE_HELP), weight: 1 },
@@ -89,7 +90,7 @@ function examplesIn(lessons: readonly Passage[]): Example[] {
     .sort((a, b) => a.line.length - b.line.length);
 }
 
-function illustrated(use: Example | undefined, path: string): Pick<Passage, 'example' | 'address'> {
+function exampleFields(use: Example | undefined, path: string): Pick<Passage, 'example' | 'address'> {
   return use ? { address: use.address, ...(use.line !== path && { example: use.line }) } : {};
 }
 

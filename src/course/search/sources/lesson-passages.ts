@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type Block, type Text, textsOf } from '../../format/blocks.ts';
-import { type Lesson, type Prediction, rightAnswers } from '../../format/lesson.ts';
+import { correctAnswers, type Lesson, type Prediction } from '../../format/lesson.ts';
 import { readInline } from '../../format/markdown/read-inline.ts';
 import { glossary, TERM_IDS } from '../../glossary/glossary.ts';
 import { isEssential } from '../../outline.ts';
@@ -16,7 +16,7 @@ import { TERM_PURPOSES } from './purposes.ts';
 const PASSAGE_LENGTH = 420;
 const MAX_CODE_LINES = 4;
 /** The weight of a text that describes one particular cluster, instead of stating the rule. */
-const STORY_WEIGHT = 0.9;
+const EXAMPLE_WEIGHT = 0.9;
 
 export const SUMMARY: Passage = {
   kind: 'lesson',
@@ -35,7 +35,7 @@ export function lessonPassages(lesson: Lesson): Passage[] {
   return [
     { kind: 'lesson', title, source: '', text: about, keywords: id, lesson: id, address },
     ...steps.flatMap((step) =>
-      (step.kind === 'recap' ? pointsOf(step) : partsOf(step)).map(
+      (step.kind === 'recap' ? recapTexts(step) : passageTexts(step)).map(
         (text): Passage => ({
           kind: 'step',
           title: step.title,
@@ -48,7 +48,7 @@ export function lessonPassages(lesson: Lesson): Passage[] {
           ].join(' '),
           lesson: id,
           address: readingPath(id, step.number),
-          weight: /\bnode\d/.test(text) ? STORY_WEIGHT : 1,
+          weight: /\bnode\d/.test(text) ? EXAMPLE_WEIGHT : 1,
           ...(step.kind === 'recap' && { isRecap: true }),
           ...(!isEssential(id) && { isAdvanced: true }),
         }),
@@ -58,8 +58,8 @@ export function lessonPassages(lesson: Lesson): Passage[] {
 }
 
 /** Each term links to the first step that uses it, best in a lesson of its name, or else to the most similar step. */
-export function termPassages(lessons: readonly Lesson[], taught: readonly Passage[]): Passage[] {
-  const search = new Search(taught.filter(({ kind }) => kind === 'step'));
+export function termPassages(lessons: readonly Lesson[], lessonTexts: readonly Passage[]): Passage[] {
+  const search = new Search(lessonTexts.filter(({ kind }) => kind === 'step'));
   const links = lessons.flatMap((lesson) =>
     readableSteps(lesson).flatMap((step) =>
       termsIn(step).map(({ term }) => ({ term, address: readingPath(lesson.id, step.number) })),
@@ -67,8 +67,8 @@ export function termPassages(lessons: readonly Lesson[], taught: readonly Passag
   );
   return TERM_IDS.map((term) => {
     const { name, definition } = glossary[term];
-    const own = links.filter((link) => link.term === term);
-    const link = own.find(({ address }) => address.includes(`/${term}`)) ?? own[0];
+    const termLinks = links.filter((link) => link.term === term);
+    const link = termLinks.find(({ address }) => address.includes(`/${term}`)) ?? termLinks[0];
     const address = (link ?? search.find(`${name} ${definition}`, SCOPES.course)[0]?.passage)?.address;
     return {
       kind: 'term',
@@ -89,15 +89,15 @@ function termsIn({ blocks }: ReadableStep): { term: string; text: string }[] {
 /**
  * Returns a recap's lists and tables, each whole, as its points refer to each other. Paragraphs only lead elsewhere.
  */
-function pointsOf({ blocks }: ReadableStep): string[] {
+function recapTexts({ blocks }: ReadableStep): string[] {
   return blocks.flatMap((block) => (block.kind === 'list' || block.kind === 'table' ? linesOf(block).join('\n') : []));
 }
 
 /** Splits a step into passages. Commands, lists and tables stay with the paragraph that introduces them. */
-function partsOf({ blocks, predict }: ReadableStep): string[] {
+function passageTexts({ blocks, predict }: ReadableStep): string[] {
   const parts: string[] = [];
   for (const block of blocks) {
-    const text = (block.kind === 'question' && predict ? [answered(predict)] : linesOf(block)).join('\n');
+    const text = (block.kind === 'question' && predict ? [questionWithAnswers(predict)] : linesOf(block)).join('\n');
     if (text === '') continue;
     const isProse = ['paragraph', 'note', 'question'].includes(block.kind);
     const last = parts.at(-1);
@@ -125,8 +125,8 @@ function codeLines(lines: readonly string[]): string[] {
   return distinct.length > MAX_CODE_LINES ? [...shown, '…'] : shown;
 }
 
-function answered(predict: Prediction): string {
-  const answers = rightAnswers(predict).map(
+function questionWithAnswers(predict: Prediction): string {
+  const answers = correctAnswers(predict).map(
     (at) => `${predict.answers[at]!.replace(/\.$/, '')}. ${predict.feedback?.[at] ?? predict.because}`,
   );
   return lineOf(readInline([predict.question, ...answers].join(' ')));

@@ -1,9 +1,9 @@
 /** Traces a failed command of a lab sheet back to the earlier part that should have created what it needs. */
 import type { Lack } from '../../../protocol/sheet-trial.ts';
-import { flatten, isInit, isJoin } from '../command-shapes.ts';
-import { commandsOf } from '../commands.ts';
-import type { Part } from '../sheet.ts';
-import type { Outcome } from './outcomes.ts';
+import { isInit, isJoin, normalizeCommand } from '../command-shapes.ts';
+import { splitCommands } from '../commands.ts';
+import type { SheetPart } from '../sheet.ts';
+import type { CommandOutcome } from './outcomes.ts';
 
 const STARTS_CONTAINERS = /\bdocker[ -](service create|stack (deploy|up)|(container )?run|compose .*\bup)\b/;
 /** Matches the errors that describe the swarm, and not the command. */
@@ -11,15 +11,15 @@ const LASTING_ERROR = /does not have a leader|needs to be unlocked/;
 const CREATES = /\b(create|deploy|run|build|tag|up)\b/;
 
 /** Receives the failed parts of "Try this sheet" in order, and finds the root cause of each. */
-export class Causes {
+export class RootCauseTracker {
   /** The id of the part at the root of each one's problem. */
-  readonly #roots = new Map<Part, string>();
+  readonly #roots = new Map<SheetPart, string>();
   /** The id of the root for each missing dependency or error message. */
   readonly #seen = new Map<string, string>();
 
   /** Returns the id of the root cause, unless that is this part. `index` is that of the part's failed command. */
-  trace(part: Part, index: number, { lack, error }: Outcome): string | undefined {
-    const provider = causeOf(commandsOf(part.text)[index] ?? '', lack, [...this.#roots.keys()]);
+  trace(part: SheetPart, index: number, { lack, error }: CommandOutcome): string | undefined {
+    const provider = causeOf(splitCommands(part.text)[index] ?? '', lack, [...this.#roots.keys()]);
     const symptom = lack?.name ? `${lack.kind} ${lack.name}` : LASTING_ERROR.exec(error ?? '')?.[0];
     const root = provider ? this.#roots.get(provider) : this.#seen.get(symptom ?? '');
     this.#roots.set(part, root ?? part.id);
@@ -29,19 +29,19 @@ export class Causes {
 }
 
 /** Returns the last of the `earlier` failed parts that would have provided `lack`, or what `command` needs. */
-export function causeOf(command: string, lack: Lack | undefined, earlier: readonly Part[]): Part | undefined {
-  const provides = providerOf(flatten(command), lack);
+export function causeOf(command: string, lack: Lack | undefined, earlier: readonly SheetPart[]): SheetPart | undefined {
+  const provides = providerTest(normalizeCommand(command), lack);
   return earlier.findLast(({ kind, text, path }) =>
     kind === 'file'
       ? lack?.kind === 'file' && baseName(path) === baseName(lack.name)
-      : commandsOf(text).map(flatten).some(provides),
+      : splitCommands(text).map(normalizeCommand).some(provides),
   );
 }
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const wordsOf = (command: string): string[] => command.split(/[^\w./-]+/);
 
-function providerOf(failed: string, lack: Lack | undefined): (command: string) => boolean {
+function providerTest(failed: string, lack: Lack | undefined): (command: string) => boolean {
   const name = lack?.name ?? '';
   const creates = (wanted: string, command: string): boolean =>
     CREATES.test(command) &&

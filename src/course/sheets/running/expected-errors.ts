@@ -1,6 +1,6 @@
 /** Checks whether a lab sheet shows the error that a command got, allowing for other ids and Docker versions. */
 
-const WORDINGS = [
+const EQUIVALENT_WORDINGS = [
   /not a swarm manager/i,
   /already part of a swarm/i,
   /connection refused|failed to connect|couldn't connect|can't connect/i,
@@ -18,7 +18,7 @@ const MISSING = /no such|not found/i;
 const ERROR = /error|fail|unable|cannot|can't|invalid|denied|requires|not |no such/i;
 const COMMON_WORDS = new Set('error response from daemon rpc code desc no such not found or status'.split(' '));
 /** The share of the message's words that the sheet must print. */
-const SHARED_WORDS = 0.8;
+const MIN_SHARED_WORDS = 0.8;
 
 /** Returns the words of a message without ids and numbers, which differ anyway. */
 const wordsOf = (text: string): string[] =>
@@ -32,16 +32,18 @@ export function isErrorShown(error: string, printed: string): boolean {
     .filter((line) => !/\S {2,}\S.* {2,}\S/.test(line))
     .join(' ')
     .replace(/\s+/g, ' ');
-  const wording = WORDINGS.find((pattern) => pattern.test(error));
+  const wording = EQUIVALENT_WORDINGS.find((pattern) => pattern.test(error));
   if (wording) return wording.test(text);
   const shown = new Set(wordsOf(text));
-  const own = wordsOf(error).filter((word) => !COMMON_WORDS.has(word));
+  const errorWords = wordsOf(error).filter((word) => !COMMON_WORDS.has(word));
   const isShown = (word: string): boolean => shown.has(word);
   if (MISSING.test(error)) {
-    const names = own.filter((word) => !/^(service|task|container|object|node|network)$/.test(word));
+    const names = errorWords.filter((word) => !/^(service|task|container|object|node|network)$/.test(word));
     return MISSING.test(text) && names.every(isShown);
   }
   return (
-    own.length >= 3 && ERROR.test(text) === ERROR.test(error) && own.filter(isShown).length >= SHARED_WORDS * own.length
+    errorWords.length >= 3 &&
+    ERROR.test(text) === ERROR.test(error) &&
+    errorWords.filter(isShown).length >= MIN_SHARED_WORDS * errorWords.length
   );
 }

@@ -4,8 +4,8 @@ import { REPOSITORIES, readClone } from '../../../protocol/repositories.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import { COMPOSE_NAMES, fileTypeOf } from '../file-shapes.ts';
 import { pathOf } from '../pages.ts';
-import type { Part, Sheet, SheetDocument } from '../sheet.ts';
-import { isFolderNamed } from '../sheet-start.ts';
+import type { Sheet, SheetDocument, SheetPart } from '../sheet.ts';
+import { isFolderNamed } from '../sheet-scenario.ts';
 
 /** Texts by their paths, which are relative to the terminal's directory or to `~`. */
 export type Files = Readonly<Record<string, string>>;
@@ -17,9 +17,9 @@ export interface FileOffer {
   files: Files;
 }
 
-const MOST_OFFERS = 3;
+const MAX_OFFERS = 3;
 
-const below = (files: Files, prefix: string, target: string): Files =>
+const rebase = (files: Files, prefix: string, target: string): Files =>
   Object.fromEntries(
     Object.entries(files).flatMap(([path, text]) =>
       path.startsWith(prefix) ? [[target + path.slice(prefix.length), text]] : [],
@@ -27,10 +27,15 @@ const below = (files: Files, prefix: string, target: string): Files =>
   );
 
 export const asRepository = (url: string, files: Files): Files =>
-  below(files, '', `~/${REPOSITORIES}/${readClone(['clone', url])?.name}/`);
+  rebase(files, '', `~/${REPOSITORIES}/${readClone(['clone', url])?.name}/`);
 
 /** Returns the folder's files if they are certainly the missing ones, so that they are supplied without asking. */
-export function filesAtHand(lack: Lack, document: SheetDocument, part: Part, directory: string): Files | undefined {
+export function unambiguousFiles(
+  lack: Lack,
+  document: SheetDocument,
+  part: SheetPart,
+  directory: string,
+): Files | undefined {
   const { folder } = document;
   if (!folder) return undefined;
   if (lack.kind === 'repository')
@@ -39,16 +44,16 @@ export function filesAtHand(lack: Lack, document: SheetDocument, part: Part, dir
       : undefined;
   if (lack.kind !== 'file') return undefined;
   const { location } = part.page === 0 ? document : (document.pages?.[part.page - 1] ?? {});
-  const beside = location?.startsWith('file:') ? pathOf(location).replace(/[^/]*$/, '') : '';
+  const pageDirectory = location?.startsWith('file:') ? pathOf(location).replace(/[^/]*$/, '') : '';
   const found = inFolder(lack.name, folder);
   const isEntered = (prefix: string): boolean => prefix !== '' && `${directory}/`.endsWith(`/${prefix}`);
   // Killercoda keeps a scenario's files beside its index.
   const scenario = (prefix: string): string => prefix.replace(/assets\/$/, '');
   const isAssets = (prefix: string): boolean =>
-    beside.startsWith(scenario(prefix)) &&
+    pageDirectory.startsWith(scenario(prefix)) &&
     Object.hasOwn(folder.files, `${scenario(prefix)}index.json`) &&
     prefix !== scenario(prefix);
-  return [isEntered, isAssets, (prefix: string) => prefix === beside, (prefix: string) => prefix === '']
+  return [isEntered, isAssets, (prefix: string) => prefix === pageDirectory, (prefix: string) => prefix === '']
     .map((isMeant) => found.find(({ prefix }) => isMeant(prefix)))
     .find(Boolean)?.files;
 }
@@ -72,15 +77,15 @@ function inFolder(
       return [...found].map(([prefix, name]) => {
         // `compose.yaml` also stands for the other names that Compose looks for.
         const renamed = name === tail ? {} : { [missing]: files[prefix + name] ?? '' };
-        return { source: 'folder', name: prefix + name, prefix, files: { ...below(files, prefix, head), ...renamed } };
+        return { source: 'folder', name: prefix + name, prefix, files: { ...rebase(files, prefix, head), ...renamed } };
       });
   }
   if (!isFolderNamed(folderName, segments.at(-1)!)) return [];
-  return [{ source: 'folder', name: folderName, prefix: '', files: below(files, '', `${missing}/`) }];
+  return [{ source: 'folder', name: folderName, prefix: '', files: rebase(files, '', `${missing}/`) }];
 }
 
 /** Returns what the user can choose to supply as the file `missing`. */
-export function fileOffers(missing: string, sheet: Sheet, document: SheetDocument, part: Part): FileOffer[] {
+export function fileOffers(missing: string, sheet: Sheet, document: SheetDocument, part: SheetPart): FileOffer[] {
   const at = sheet.parts.findIndex(({ id }) => id === part.id);
   const nearestFirst = [...sheet.parts.slice(0, Math.max(0, at)).toReversed(), ...sheet.parts.slice(at + 1, at + 3)];
   const listing = nearestFirst.find(({ kind, text }) => {
@@ -89,16 +94,16 @@ export function fileOffers(missing: string, sheet: Sheet, document: SheetDocumen
   });
   const text = [document, ...(document.pages ?? [])].map(({ source }) => source).join('\n');
   const project = knownProjectIn(text);
-  const ours = project?.filesFor(missing, userIn(text, project.image, document.values));
+  const bundledFiles = project?.filesFor(missing, registryUserIn(text, project.image, document.values));
   const beginning = listing?.text.trim().replace(/\s+/g, ' ').slice(0, 40);
   return [
-    ...(document.folder ? inFolder(missing, document.folder).slice(0, MOST_OFFERS) : []),
+    ...(document.folder ? inFolder(missing, document.folder).slice(0, MAX_OFFERS) : []),
     ...(listing ? [{ source: 'listing', name: beginning!, files: { [missing]: `${listing.text}\n` } } as const] : []),
-    ...(project && ours ? [{ source: 'ours', name: project.name, files: ours } as const] : []),
+    ...(project && bundledFiles ? [{ source: 'ours', name: project.name, files: bundledFiles } as const] : []),
   ];
 }
 
 /** The account under which the sheet pushes an image, if it is a placeholder that the user has filled in. */
-function userIn(text: string, image: string, values: SheetDocument['values']): string | undefined {
+function registryUserIn(text: string, image: string, values: SheetDocument['values']): string | undefined {
   return Object.entries(values).find(([written]) => text.includes(`${written}/${image}`))?.[1];
 }

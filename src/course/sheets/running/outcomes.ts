@@ -1,28 +1,28 @@
 /** Judges from its output whether a command of a lab sheet has worked, for its Run button and for "Try this sheet". */
 import { t } from '@lingui/core/macro';
 import type { CommandTrace, PartVerdict } from '../../../protocol/sheet-trial.ts';
-import { flatten, looksLikeCommand } from '../command-shapes.ts';
-import { commandsOf } from '../commands.ts';
-import type { Part, Piece, Sheet } from '../sheet.ts';
+import { looksLikeCommand, normalizeCommand } from '../command-shapes.ts';
+import { splitCommands } from '../commands.ts';
+import type { FilledPiece, Sheet, SheetPart } from '../sheet.ts';
 import { isErrorShown } from './expected-errors.ts';
-import { downloadOf, lackOf } from './lacks.ts';
+import { downloadOf, missingDependencyOf } from './missing-dependencies.ts';
 
-export interface Outcome extends Omit<PartVerdict, 'part' | 'cause'> {
+export interface CommandOutcome extends Omit<PartVerdict, 'part' | 'cause'> {
   /** The program's own message, if the reason says no more than that. */
   error?: string;
 }
 
-export const WORKS: Outcome = { outcome: 'works', reason: '' };
+export const WORKS: CommandOutcome = { outcome: 'works', reason: '' };
 const WORST_FIRST = ['fails', 'needs-user', 'ran'] as const;
 
-const ran = (reason: string): Outcome => ({ outcome: 'ran', reason });
+const inconclusive = (reason: string): CommandOutcome => ({ outcome: 'ran', reason });
 
-export const code = (text: string, length = 360): string =>
+export const asInlineCode = (text: string, length = 360): string =>
   `\`${text.trim().slice(0, length).replaceAll('`', "'")}${text.trim().length > length ? '…' : ''}\``;
 
-export const commandCode = (line: string): string => code(flatten(line), 60);
+export const commandCode = (line: string): string => asInlineCode(normalizeCommand(line), 60);
 
-export function worstOf(outcomes: readonly Outcome[]): Outcome {
+export function worstOf(outcomes: readonly CommandOutcome[]): CommandOutcome {
   const problems = outcomes.filter(({ outcome }) => outcome !== 'works');
   if (problems.length === 0) return outcomes.find(({ reason }) => reason) ?? WORKS;
   const reason = [...new Set(problems.map((problem) => problem.reason))].slice(0, 3).join(' ');
@@ -31,11 +31,11 @@ export function worstOf(outcomes: readonly Outcome[]): Outcome {
   return { outcome, reason, ...(lack && { lack }) };
 }
 
-export function missingValue(pieces: readonly Piece[]): Outcome {
+export function missingValue(pieces: readonly FilledPiece[]): CommandOutcome {
   const { written, why, choices } = pieces
     .filter((piece) => typeof piece !== 'string')
     .find(({ value }) => value === null)!;
-  const placeholder = code(written);
+  const placeholder = asInlineCode(written);
   return why && !choices
     ? { outcome: 'fails', reason: why }
     : { outcome: 'needs-user', reason: why ?? t`${placeholder} needs a value.` };
@@ -45,27 +45,27 @@ const ENDLESS =
   /^(watch|while (true|:|sleep)|docker (container |system )?(events|stats|run|attach))\b|(^|exec .*)ping (?!.*-c)|\b(logs|tail|journalctl)\b.* (-f|--follow)\b|compose .*\bup\b/;
 
 /** Whether the command is meant to run until Ctrl-C. */
-export const isEndless = (line: string): boolean => ENDLESS.test(flatten(line));
+export const isEndless = (line: string): boolean => ENDLESS.test(normalizeCommand(line));
 
 /** The output that a sheet shows below a part. Only if the command is the part's last is all of it that command's. */
-export interface Printed {
+export interface ExpectedOutput {
   text: string;
-  isOwn: boolean;
+  isLastCommand: boolean;
   /** The later output, if the sheet repeats the command at once to watch something change. */
   later?: string | undefined;
 }
 
 /** Returns the output that the sheet shows for the command at `index` of this part. */
-export function printedFor({ parts }: Sheet, part: Part, index: number): Printed {
+export function expectedOutputFor({ parts }: Sheet, part: SheetPart, index: number): ExpectedOutput {
   const at = parts.findIndex(({ id }) => id === part.id);
   const next = at < 0 ? undefined : parts[at + 1];
   const isOutput = next?.kind === 'output' && next.page === part.page && !looksLikeCommand(next.text.split('\n')[0]!);
-  const commands = commandsOf(part.text);
+  const commands = splitCommands(part.text);
   const [again, later] = isOutput ? parts.slice(at + 2, at + 4) : [];
   const isRepeated = again?.host === part.host && again.text === commands[index] && later?.kind === 'output';
   return {
     text: isOutput ? next.text : '',
-    isOwn: index === commands.length - 1,
+    isLastCommand: index === commands.length - 1,
     later: isRepeated ? later.text : undefined,
   };
 }
@@ -86,10 +86,15 @@ const TABLE_HEAD = /^\s*([A-Z]{2,}|Name)( [A-Z]+)?\s{2,}[A-Z]/;
 export const errorAmong = (lines: readonly string[]): string | undefined => lines.find((line) => ERROR.test(line));
 
 /** Judges a command. `hasSucceeded` means that it exited with 0 or was meant to be stopped, which is not enough. */
-export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, printed: Printed): Outcome {
+export function judgeCommand(
+  line: string,
+  hasSucceeded: boolean,
+  trace: CommandTrace,
+  printed: ExpectedOutput,
+): CommandOutcome {
   const { lines, facts } = trace;
   const command = commandCode(line);
-  const flat = flatten(line);
+  const normalized = normalizeCommand(line);
   const download = downloadOf(line);
   const isOffline =
     facts.includes('offline') ||
@@ -102,35 +107,41 @@ export function judge(line: string, hasSucceeded: boolean, trace: CommandTrace, 
       reason: t`${command} does not get the real answer, because there is no internet here.`,
       ...(download && { lack: { kind: 'download', name: download.url } }),
     };
-  const error = hasSucceeded ? hiddenError(flat, lines) : (errorOf(lines) ?? '');
+  const error = hasSucceeded ? hiddenError(normalized, lines) : (errorOf(lines) ?? '');
   if (error !== undefined)
     return isErrorShown(error, printed.text)
       ? { outcome: 'works', reason: t`It gets the error that the sheet shows.` }
       : failure(line, error, trace);
-  if (/[^&>]&$/.test(flat)) return ran(t`${command} runs in the background. See in the terminal whether it works.`);
-  if (lines.length === 0 && SHOWS_ANSWER.test(flat))
-    return ran(t`${command} has printed nothing, so the request may have failed.`);
-  if (trace.isUnsaved) return ran(t`${command} was closed without saving.`);
+  if (/[^&>]&$/.test(normalized))
+    return inconclusive(t`${command} runs in the background. See in the terminal whether it works.`);
+  if (lines.length === 0 && SHOWS_ANSWER.test(normalized))
+    return inconclusive(t`${command} has printed nothing, so the request may have failed.`);
+  if (trace.isUnsaved) return inconclusive(t`${command} was closed without saving.`);
   const [joined, shown] = [lines.join('\n'), printed.text].map((text) => /joined a swarm as a (\w+)/.exec(text)?.[1]);
-  if (printed.isOwn && joined && shown && joined !== shown)
+  if (printed.isLastCommand && joined && shown && joined !== shown)
     return {
       outcome: 'fails',
       reason: t`The host has joined in another role than the sheet shows. Undo that, and choose the other token.`,
     };
-  if (printed.isOwn && [printed.text, printed.later ?? printed.text].every((text) => listsNothing(flat, lines, text)))
+  if (
+    printed.isLastCommand &&
+    [printed.text, printed.later ?? printed.text].every((text) => listsNothing(normalized, lines, text))
+  )
     return {
       outcome: 'fails',
       reason: t`${command} lists nothing here, but the sheet shows rows.`,
-      ...(/^docker (container )?(ps|ls)\b/.test(flat) && { lack: { kind: 'containers', name: '' } }),
+      ...(/^docker (container )?(ps|ls)\b/.test(normalized) && { lack: { kind: 'containers', name: '' } }),
     };
   if (facts.includes('stand-in'))
-    return ran(t`A stand-in has answered ${command}. The real program would answer differently.`);
+    return inconclusive(t`A stand-in has answered ${command}. The real program would answer differently.`);
   const lagging = laggingService(lines, printed);
   if (lagging) {
-    const service = code(lagging);
-    return ran(t`No task of ${service} is running, unlike in the sheet. If it is still starting, run this again.`);
+    const service = asInlineCode(lagging);
+    return inconclusive(
+      t`No task of ${service} is running, unlike in the sheet. If it is still starting, run this again.`,
+    );
   }
-  const notes = lines.filter(isNote).map((note) => code(note));
+  const notes = lines.filter(isNote).map((note) => asInlineCode(note));
   if (facts.includes('skipped'))
     return { outcome: 'fails', reason: notes.at(-1) ?? t`${command} uses something that is not simulated.` };
   return { outcome: 'works', reason: notes[0] ?? '' };
@@ -169,17 +180,17 @@ function listsNothing(command: string, lines: readonly string[], text: string): 
 }
 
 /** Returns the name of a service that a list shows without tasks, and that has some in the sheet's list. */
-function laggingService(lines: readonly string[], { text, isOwn }: Printed): string | undefined {
+function laggingService(lines: readonly string[], { text, isLastCommand: isOwn }: ExpectedOutput): string | undefined {
   const running = (rows: string): Map<string, string> =>
     new Map([...rows.matchAll(SERVICE_ROW)].map(([, name, count]) => [name!, count!]));
   const shown = running(isOwn ? text : '');
   return [...running(lines.join('\n'))].find(([name, count]) => count === '0' && Number(shown.get(name)) > 0)?.[0];
 }
 
-function failure(line: string, error: string, trace: CommandTrace): Outcome {
-  const [command, message] = [commandCode(line), code(error)];
-  const lack = lackOf(line, trace);
-  const fails = (reason: string): Outcome => ({ outcome: 'fails', reason, ...(lack && { lack }) });
+function failure(line: string, error: string, trace: CommandTrace): CommandOutcome {
+  const [command, message] = [commandCode(line), asInlineCode(error)];
+  const lack = missingDependencyOf(line, trace);
+  const fails = (reason: string): CommandOutcome => ({ outcome: 'fails', reason, ...(lack && { lack }) });
   if (error === '') return fails(t`${command} fails without a message.`);
   if (lack?.kind === 'repository') return fails(t`${command} needs the repository, but there is no internet here.`);
   if (error.includes('property swarmscope'))

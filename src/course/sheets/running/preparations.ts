@@ -7,16 +7,16 @@ import { maxMachines } from '../../../content/scenarios/scenarios.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
-import { flatten, isManagerName, needsManager, remoteOf } from '../command-shapes.ts';
+import { isManagerName, needsManager, normalizeCommand, sshHostOf } from '../command-shapes.ts';
 import type { Sheet } from '../sheet.ts';
-import { isHostName } from '../sheet-start.ts';
+import { isHostName } from '../sheet-scenario.ts';
 
 export interface Preparation {
   label: string;
   steps: readonly { host: string; command: string }[];
 }
 
-export interface Situation {
+export interface FailureContext {
   sheet: Sheet;
   /** The command that has failed, as the sheet has it, and the host of its terminal. */
   command: string;
@@ -30,18 +30,18 @@ const SECONDS_UNTIL_DOWN = 20;
 const SECONDS_UNTIL_FREE = 15;
 const ID = /^[a-z\d]{12,}$/;
 
-const on = (host: string, ...commands: string[]): Preparation['steps'] =>
+const commandsOn = (host: string, ...commands: string[]): Preparation['steps'] =>
   commands.map((command) => ({ host, command }));
 
-export function preparationFor({ kind, name }: Lack, situation: Situation): Preparation | undefined {
-  const { machines, nodes, services, networks, cluster } = situation.snapshot;
-  const daemon = daemonOf(situation);
+export function preparationFor({ kind, name }: Lack, context: FailureContext): Preparation | undefined {
+  const { machines, nodes, services, networks, cluster } = context.snapshot;
+  const daemon = daemonOf(context);
   const manager = machines.find(({ isLeader }) => isLeader);
   if (!daemon) return undefined;
   const host = daemon.name;
   const node = nodes.find(({ id }) => id === name)?.machine ?? name;
   const onManager = (label: string, command: string): Preparation | undefined =>
-    manager && { label, steps: on(manager.name, command) };
+    manager && { label, steps: commandsOn(manager.name, command) };
   const removeService = (service: string): Preparation | undefined =>
     onManager(t`Remove the service ${service} first`, `docker service rm ${service}`);
   switch (kind) {
@@ -49,30 +49,30 @@ export function preparationFor({ kind, name }: Lack, situation: Situation): Prep
       return removeService(name);
     case 'container-name': {
       const container = name;
-      return { label: t`Remove the container ${container} first`, steps: on(host, `docker rm -f ${name}`) };
+      return { label: t`Remove the container ${container} first`, steps: commandsOn(host, `docker rm -f ${name}`) };
     }
     case 'host-port': {
       const service = services.find(({ ports }) => ports.some(({ published }) => `${published}` === name));
       const port = name;
-      const freeing = service
+      const freePort = service
         ? removeService(service.name)
         : {
             label: t`Remove the container on port ${port} first`,
-            steps: on(host, `docker rm -f $(docker ps | grep ':${name}->' | cut -d' ' -f1)`),
+            steps: commandsOn(host, `docker rm -f $(docker ps | grep ':${name}->' | cut -d' ' -f1)`),
           };
       // The container that could not start has kept its name.
-      const words = situation.command.split(/[^\w.-]+/);
+      const words = context.command.split(/[^\w.-]+/);
       const unstarted = daemon.containers.filter((one) => one.state === 'created' && words.includes(one.name));
-      const removals = on(host, ...unstarted.map((one) => `docker rm ${one.name}`));
-      const wait = service ? on(host, `sleep ${SECONDS_UNTIL_FREE}`) : [];
-      return freeing && { ...freeing, steps: [...freeing.steps, ...wait, ...removals] };
+      const removals = commandsOn(host, ...unstarted.map((one) => `docker rm ${one.name}`));
+      const wait = service ? commandsOn(host, `sleep ${SECONDS_UNTIL_FREE}`) : [];
+      return freePort && { ...freePort, steps: [...freePort.steps, ...wait, ...removals] };
     }
     case 'manager':
       if (machines.some(({ role }) => role === 'manager') || (isLaptop(daemon) && machines.length > 1))
         return undefined;
       return {
         label: t`Create a swarm on ${host} first`,
-        steps: [...leaving(daemon), ...on(host, `docker swarm init --advertise-addr ${daemon.address}`)],
+        steps: [...leaveSteps(daemon), ...commandsOn(host, `docker swarm init --advertise-addr ${daemon.address}`)],
       };
     case 'outsider': {
       // A manager that leaves by force can take the quorum with it, and the last one takes all that the swarm has.
@@ -80,29 +80,32 @@ export function preparationFor({ kind, name }: Lack, situation: Situation): Prep
         services.length > 0 || cluster?.secrets !== undefined || networks?.some(({ ingress }) => !ingress);
       if (daemon.role === 'manager' && (nodes.length > 1 || hasWork) && nodes.some(({ id }) => id === daemon.nodeId))
         return undefined;
-      return { label: t`Let ${host} leave its swarm first`, steps: leaving(daemon) };
+      return { label: t`Let ${host} leave its swarm first`, steps: leaveSteps(daemon) };
     }
     case 'node': {
-      if (!manager || !cluster?.joinTokens || !needsManager(flatten(situation.command))) return undefined;
+      if (!manager || !cluster?.joinTokens || !needsManager(normalizeCommand(context.command))) return undefined;
       const token = cluster.joinTokens[isManagerName(name) ? 'manager' : 'worker'];
-      const join = on(name, `docker swarm join --token ${token} ${manager.address}:2377`);
+      const join = commandsOn(name, `docker swarm join --token ${token} ${manager.address}:2377`);
       const machine = machines.find((one) => one.name === name);
       if (machine)
         return machine.power && machine.swarm === 'inactive'
           ? { label: t`Join ${node} to the swarm first`, steps: join }
           : undefined;
       if (!isHostName(name) || ID.test(name) || machines.length >= maxMachines) return undefined;
-      return { label: t`Add the node ${node} first`, steps: [...on(host, `docker-machine create ${name}`), ...join] };
+      return {
+        label: t`Add the node ${node} first`,
+        steps: [...commandsOn(host, `docker-machine create ${name}`), ...join],
+      };
     }
     case 'demotion':
       return onManager(t`Demote ${node} first`, `docker node demote ${node}`);
     case 'departure':
       return {
         label: t`Let ${node} leave its swarm first`,
-        steps: on(node, 'docker swarm leave', `sleep ${SECONDS_UNTIL_DOWN}`),
+        steps: commandsOn(node, 'docker swarm leave', `sleep ${SECONDS_UNTIL_DOWN}`),
       };
     case 'network': {
-      if (/\bnetwork (rm|remove|inspect|disconnect)\b/.test(situation.command)) return undefined;
+      if (/\bnetwork (rm|remove|inspect|disconnect)\b/.test(context.command)) return undefined;
       const network = name;
       return onManager(t`Create the network ${network} first`, `docker network create -d overlay --attachable ${name}`);
     }
@@ -111,14 +114,14 @@ export function preparationFor({ kind, name }: Lack, situation: Situation): Prep
       const members = machines.filter((one) => one.power && (one.role !== null || one === daemon));
       return {
         label: t`Create ${directory} on all nodes`,
-        steps: members.flatMap((one) => on(one.name, `sudo mkdir -p ${name}`)),
+        steps: members.flatMap((one) => commandsOn(one.name, `sudo mkdir -p ${name}`)),
       };
     }
     case 'login': {
       const account = name;
       return {
         label: t`Log in as ${account} first`,
-        steps: on(situation.host, `echo simulated | docker login -u ${name} --password-stdin`),
+        steps: commandsOn(context.host, `echo simulated | docker login -u ${name} --password-stdin`),
       };
     }
     default:
@@ -127,19 +130,19 @@ export function preparationFor({ kind, name }: Lack, situation: Situation): Prep
 }
 
 /** Returns true if a missing network hides that the host is no manager. Docker looks up a service's networks first. */
-export function hidesMissingManager(lack: Lack | undefined, situation: Situation): boolean {
+export function hidesMissingManager(lack: Lack | undefined, context: FailureContext): boolean {
   return (
-    lack?.kind === 'network' && needsManager(flatten(situation.command)) && daemonOf(situation)?.role !== 'manager'
+    lack?.kind === 'network' && needsManager(normalizeCommand(context.command)) && daemonOf(context)?.role !== 'manager'
   );
 }
 
 /** The machine whose Docker the command talks to. */
-function daemonOf({ sheet: { author, setup }, command, host, snapshot }: Situation): MachineView | undefined {
-  const flat = flatten(command);
-  const remote = remoteOf(flat) ?? author.daemons.get(flat);
+function daemonOf({ sheet: { author, setup }, command, host, snapshot }: FailureContext): MachineView | undefined {
+  const flat = normalizeCommand(command);
+  const remote = sshHostOf(flat) ?? author.daemons.get(flat);
   const name = remote === undefined ? host : (setup.hosts[author.hosts.indexOf(remote)] ?? remote);
   return snapshot.machines.find((machine) => machine.name === name);
 }
 
-const leaving = ({ name, swarm }: MachineView): Preparation['steps'] =>
-  swarm === 'inactive' ? [] : on(name, 'docker swarm leave --force');
+const leaveSteps = ({ name, swarm }: MachineView): Preparation['steps'] =>
+  swarm === 'inactive' ? [] : commandsOn(name, 'docker swarm leave --force');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { flatten } from '../command-shapes.ts';
+import { normalizeCommand } from '../command-shapes.ts';
 import { rewordingOf } from './rewordings.ts';
 
 test.each([
@@ -20,5 +20,5 @@ test.each([
   ['docker exec a cat /run/secrets/a', undefined],
 ])('%j is reworded as %j', (command, expected) => {
   const reworded = rewordingOf(command)?.command;
-  expect(reworded && flatten(reworded)).toBe(expected);
+  expect(reworded && normalizeCommand(reworded)).toBe(expected);
 });

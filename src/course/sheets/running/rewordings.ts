@@ -1,7 +1,7 @@
 /** Offers a replacement for a lab sheet's command that cannot work in the simulator, such as opening a browser. */
 import { t } from '@lingui/core/macro';
-import { flatten } from '../command-shapes.ts';
-import { quoted } from '../container-shells.ts';
+import { normalizeCommand } from '../command-shapes.ts';
+import { shellQuote } from '../container-shells.ts';
 
 export interface Rewording {
   label: string;
@@ -13,7 +13,7 @@ const OPENS_BROWSER = /^(?:open|xdg-open|start|firefox) (?=["']?https?:)/;
 const VALUE = /(?:"[^"]*"|'[^']*'|<[^<>]*>|\$\([^()]*\)|[^\s"';\\])+/;
 
 export function rewordingOf(command: string): Rewording | undefined {
-  const flat = flatten(command);
+  const flat = normalizeCommand(command);
   const driver = flat.includes('docker-machine create') ? DRIVER.exec(command)?.[1] : undefined;
   if (driver && driver !== 'virtualbox')
     return { label: t`Create a simulated machine instead`, command: withoutDriver(command, driver) };
@@ -21,7 +21,7 @@ export function rewordingOf(command: string): Rewording | undefined {
     return { label: t`Request the page with curl`, command: command.replace(OPENS_BROWSER, 'curl ') };
   // Only containers have this directory.
   if (flat.includes('/run/secrets') && !/\bdocker[ -]/.test(flat))
-    return { label: t`Run it in a container`, command: `docker exec <container> sh -c ${quoted(command)}` };
+    return { label: t`Run it in a container`, command: `docker exec <container> sh -c ${shellQuote(command)}` };
   return undefined;
 }
 

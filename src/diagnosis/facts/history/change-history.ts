@@ -4,16 +4,16 @@ import type { StoreChange } from '../../../protocol/story.ts';
 import { type EventRef, objectId, refOf } from './event-ref.ts';
 import type { Proposals } from './proposals.ts';
 
-export interface Accepted extends EventRef {
+export interface AcceptedChange extends EventRef {
   change: StoreChange;
   serviceId: string | undefined;
 }
 
 /** The requests of one command follow each other faster than this, and the next command waits longer. */
-export const ONE_COMMAND: Micros = 45_000;
+export const SAME_COMMAND_WITHIN: Micros = 45_000;
 
 export class ChangeHistory {
-  latest: readonly Accepted[] = [];
+  latest: readonly AcceptedChange[] = [];
   readonly #proposals: Proposals;
 
   constructor(proposals: Proposals) {
@@ -24,7 +24,7 @@ export class ChangeHistory {
     const change = changeOf(event);
     if (!change) return;
     const add = (): void => {
-      const earlier = event.at - (this.latest.at(-1)?.at ?? 0) < ONE_COMMAND ? this.latest : [];
+      const earlier = event.at - (this.latest.at(-1)?.at ?? 0) < SAME_COMMAND_WITHIN ? this.latest : [];
       this.latest = [...earlier, { ...refOf(event), change, serviceId: objectId(event, 'service') }];
     };
     // The removal of a node is traced only when it has been committed.

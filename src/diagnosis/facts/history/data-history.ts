@@ -1,6 +1,6 @@
 /** Remembers the latest containers that started without data that their slot had held. */
 import type { EventOf, TraceEvent } from '../../../protocol/events.ts';
-import { append } from './event-ref.ts';
+import { appendBounded } from './event-ref.ts';
 
 const RECENT_STARTS = 32;
 
@@ -9,6 +9,6 @@ export class DataHistory {
   readonly starts: EventOf<'container.started'>[] = [];
 
   note(event: TraceEvent): void {
-    if (event.kind === 'container.started' && event.data.missing) append(this.starts, event, RECENT_STARTS);
+    if (event.kind === 'container.started' && event.data.missing) appendBounded(this.starts, event, RECENT_STARTS);
   }
 }

@@ -38,6 +38,6 @@ export function objectId({ objects }: TraceEvent, kind: 'task' | 'service' | 'no
 }
 
 /** Appends to a list that keeps only its newest entries. */
-export function append<Entry>(list: Entry[], entry: Entry, most: number): void {
-  if (list.push(entry) > most) list.shift();
+export function appendBounded<Entry>(list: Entry[], entry: Entry, maxLength: number): void {
+  if (list.push(entry) > maxLength) list.shift();
 }

@@ -10,7 +10,7 @@ import type { TaskView } from '../../../protocol/snapshot.ts';
 import { ActionHistory } from './action-history.ts';
 import { ChangeHistory } from './change-history.ts';
 import { DataHistory } from './data-history.ts';
-import { append, type EventRef, objectId, refOf } from './event-ref.ts';
+import { appendBounded, type EventRef, objectId, refOf } from './event-ref.ts';
 import { LinkHistory, SLOW_FROM_MS } from './link-history.ts';
 import { MemberHistory } from './member-history.ts';
 import { NodeHistory } from './node-history.ts';
@@ -22,7 +22,7 @@ import { ServiceHistory } from './service-history.ts';
 const RECENT_INPUTS = 32;
 
 /** Most events are of these kinds, and none of them matters here. */
-const ROUTINE = /^(gossip|packet|net|store|endpoint)\./;
+const IGNORED_KINDS = /^(gossip|packet|net|store|endpoint)\./;
 
 function isRepair({ kind, data }: TraceEvent): boolean {
   if (kind === 'input.request') return /\/containers\/[^/]+\/unpause/.test(data.path);
@@ -46,7 +46,7 @@ export class History {
   /** When each network was created, by id, and why the allocator could not give it a subnet. */
   readonly networks = new Map<string, EventRef & { unallocated?: AllocationFailure }>();
   /** The nodes that have joined another swarm on the same hosts, by id. */
-  readonly strangers = new Map<string, EventRef & { admittedBy: string }>();
+  readonly otherSwarmNodes = new Map<string, EventRef & { admittedBy: string }>();
   /** When each named volume was first created, by `MACHINE NAME`. */
   readonly volumes = new Map<string, EventRef>();
   /** The latest value to which autolock has been changed, for times when no manager shows the setting. */
@@ -74,9 +74,9 @@ export class History {
     if (this.lastId === 0) this.first = refOf(event);
     this.lastId = event.id;
     this.proposals.note(event);
-    if (ROUTINE.test(event.kind)) return;
+    if (IGNORED_KINDS.test(event.kind)) return;
     if (event.kind === 'input.fault' || event.kind === 'input.request')
-      append(this.#inputs, refOf(event), RECENT_INPUTS);
+      appendBounded(this.#inputs, refOf(event), RECENT_INPUTS);
     if (isRepair(event)) this.lastRepair = refOf(event);
     if (event.kind === 'watch.began' || event.kind === 'watch.returned') this.quietUpTo = event.id;
     const input = this.#inputs.findLast(({ id }) => id === event.cause);
@@ -106,12 +106,12 @@ export class History {
   }
 
   /** Records an event of another swarm on the same hosts. Only its effect on the host matters. */
-  noteOfRival(event: TraceEvent): void {
+  noteOtherSwarm(event: TraceEvent): void {
     this.lastId = event.id;
     if (event.kind === 'swarm.init') this.nodes.note(event, refOf(event));
     if (event.kind === 'node.joined')
-      this.strangers.set(objectId(event, 'node') ?? '', { ...refOf(event), admittedBy: event.machine ?? '' });
-    this.services.noteOfRival(event);
+      this.otherSwarmNodes.set(objectId(event, 'node') ?? '', { ...refOf(event), admittedBy: event.machine ?? '' });
+    this.services.noteOtherSwarm(event);
   }
 
   /** Records the tasks that existed before the first event, `next`, as if their events had been seen. */

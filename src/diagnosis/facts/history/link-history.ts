@@ -1,6 +1,6 @@
 /** Remembers the faults of the links between hosts, to answer since when a link is cut or degraded. */
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
-import { append, type EventRef, refOf } from './event-ref.ts';
+import { appendBounded, type EventRef, refOf } from './event-ref.ts';
 
 interface LinkFault extends EventRef {
   cuts: boolean;
@@ -10,7 +10,7 @@ interface LinkFault extends EventRef {
 /** Below this delay, a link behaves like a local network. */
 export const SLOW_FROM_MS = 50;
 
-const MOST_FAULTS = 256;
+const MAX_FAULTS = 256;
 
 export class LinkHistory {
   readonly #faults: LinkFault[] = [];
@@ -34,7 +34,7 @@ export class LinkHistory {
       const machines = new Set(fault.machines);
       this.#add(ref, false, (from, to) => machines.has(from) || machines.has(to));
     } else if (fault.kind === 'link-quality' || fault.kind === 'link-clog')
-      this.#degraded.set(pairOf(fault.from, fault.to), ref);
+      this.#degraded.set(pairKey(fault.from, fault.to), ref);
   }
 
   /** Returns the fault since which two machines could not talk just before an event, or null if they could. */
@@ -45,7 +45,7 @@ export class LinkHistory {
 
   /** Returns the latest fault that changed the quality of a link. */
   degradedSince(a: string, b: string): EventRef | null {
-    return this.#degraded.get(pairOf(a, b)) ?? null;
+    return this.#degraded.get(pairKey(a, b)) ?? null;
   }
 
   #cutSince(from: string, to: string, before: EventId): EventRef | null {
@@ -60,10 +60,10 @@ export class LinkHistory {
   }
 
   #add(ref: EventRef, cuts: boolean, touches: LinkFault['touches']): void {
-    append(this.#faults, { ...ref, cuts, touches }, MOST_FAULTS);
+    appendBounded(this.#faults, { ...ref, cuts, touches }, MAX_FAULTS);
     if (cuts) this.lastCut = ref;
     else this.restored = ref;
   }
 }
 
-export const pairOf = (a: string, b: string): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
+export const pairKey = (a: string, b: string): string => (a < b ? `${a} ${b}` : `${b} ${a}`);

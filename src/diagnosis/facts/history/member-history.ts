@@ -10,7 +10,7 @@ import { type EventRef, objectId, refOf, SECOND } from './event-ref.ts';
  */
 export type Milestone = 'accepted' | 'certified' | 'admitted' | 'copied' | 'ready';
 
-export interface Transition extends EventRef {
+export interface MemberTransition extends EventRef {
   change: MemberChange;
   host: string;
   /** Undefined until the leader has accepted its token. */
@@ -21,7 +21,7 @@ export interface Transition extends EventRef {
 
 export class MemberHistory {
   /** The latest transition, or several of one kind in quick succession, as in `docker node promote node2 node3`. */
-  latest: Transition[] = [];
+  latest: MemberTransition[] = [];
 
   note(event: TraceEvent): void {
     const host = event.machine ?? '';
@@ -37,8 +37,8 @@ export class MemberHistory {
         return role && this.#begin(role.to === 'manager' ? 'promote' : 'demote', hostname, event);
       }
       case 'node.joined': {
-        const own = this.latest.find((one) => one.change === 'join' && one.host === event.data.hostname);
-        if (own) own.nodeId = objectId(event, 'node');
+        const transition = this.latest.find((one) => one.change === 'join' && one.host === event.data.hostname);
+        if (transition) transition.nodeId = objectId(event, 'node');
         return this.#reach('accepted', event);
       }
       case 'node.role':
@@ -48,26 +48,26 @@ export class MemberHistory {
       case 'node.state':
         return event.data.state === 'ready' ? this.#reach('ready', event) : undefined;
       case 'raft.member.add': {
-        const own = this.latest.find(({ nodeId }) => nodeId === event.data.nodeId);
-        if (own) own.reached[own.host === host ? 'copied' : 'admitted'] ??= refOf(event);
+        const transition = this.latest.find(({ nodeId }) => nodeId === event.data.nodeId);
+        if (transition) transition.reached[transition.host === host ? 'copied' : 'admitted'] ??= refOf(event);
         return;
       }
       case 'raft.snapshot.restored': {
-        const own = this.latest.find((one) => one.host === host);
-        if (own) own.reached.copied ??= refOf(event);
+        const transition = this.latest.find((one) => one.host === host);
+        if (transition) transition.reached.copied ??= refOf(event);
       }
     }
   }
 
   #begin(change: MemberChange, host: string, event: TraceEvent): void {
     const last = this.latest.at(-1);
-    const isFellow = change !== 'init' && last?.change === change && event.at - last.at < SECOND;
-    const fellows = isFellow ? this.latest.filter((one) => one.host !== host) : [];
-    this.latest = [...fellows, { ...refOf(event), change, host, nodeId: objectId(event, 'node'), reached: {} }];
+    const isSameBatch = change !== 'init' && last?.change === change && event.at - last.at < SECOND;
+    const batch = isSameBatch ? this.latest.filter((one) => one.host !== host) : [];
+    this.latest = [...batch, { ...refOf(event), change, host, nodeId: objectId(event, 'node'), reached: {} }];
   }
 
   #reach(milestone: Milestone, event: TraceEvent): void {
-    const own = this.latest.find(({ nodeId }) => nodeId === objectId(event, 'node'));
-    if (own) own.reached[milestone] ??= refOf(event);
+    const transition = this.latest.find(({ nodeId }) => nodeId === objectId(event, 'node'));
+    if (transition) transition.reached[milestone] ??= refOf(event);
   }
 }

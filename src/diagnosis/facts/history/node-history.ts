@@ -5,9 +5,9 @@
 import type { EventKind, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { AllocationFailure } from '../../../protocol/reasons.ts';
 import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
-import { append, type EventRef, earliest, isAfter, objectId, refOf, SECOND } from './event-ref.ts';
+import { appendBounded, type EventRef, earliest, isAfter, objectId, refOf, SECOND } from './event-ref.ts';
 
-export type Condition = 'power' | 'daemon' | 'paused' | 'cable';
+export type HostFault = 'power' | 'daemon' | 'paused' | 'cable';
 
 /** A host's exit from its swarm, by `docker swarm leave` or by the loss of its state. */
 export interface Departure extends EventRef {
@@ -21,7 +21,7 @@ export interface Departure extends EventRef {
 
 export interface MachineRecord {
   /** The faults that are in force, each with the input that began it. */
-  conditions: Partial<Record<Condition, EventRef>>;
+  conditions: Partial<Record<HostFault, EventRef>>;
   /** When it last failed, even if it has returned since. */
   failed: EventRef | null;
   /** The latest input that ended a fault. */
@@ -82,7 +82,7 @@ export interface NodeRecord {
   unallocated: (EventRef & { reason: AllocationFailure }) | null;
 }
 
-const MOST_DEPARTURES = 8;
+const MAX_DEPARTURES = 8;
 const ENDS_SESSION: ReadonlySet<EventKind> = new Set(['agent.session.closed', 'machine.power-off', 'daemon.stopped']);
 const ENDS_JOIN: ReadonlySet<EventKind> = new Set([
   'swarm.leave',
@@ -126,27 +126,27 @@ export class NodeHistory {
       case 'machine.power-off':
       case 'daemon.stopped':
         machine().halted = refOf(event);
-        loseDeleted(machine(), origin);
-        return fail(machine(), event.kind === 'daemon.stopped' ? 'daemon' : 'power', origin);
+        applyDeletedState(machine(), origin);
+        return beginFault(machine(), event.kind === 'daemon.stopped' ? 'daemon' : 'power', origin);
       case 'daemon.paused':
-        return fail(machine(), 'paused', origin);
+        return beginFault(machine(), 'paused', origin);
       case 'daemon.started': {
         const record = this.machines.get(event.machine ?? '');
         if (!record) return;
-        end(record, 'power', 'daemon', 'paused');
+        clearFaults(record, 'power', 'daemon', 'paused');
         record.started = refOf(event);
         return;
       }
       case 'swarm.leave':
         machine().halted = refOf(event);
         machine().deleted = null;
-        return depart(machine(), { ...origin, ...event.data, how: 'left' });
+        return recordDeparture(machine(), { ...origin, ...event.data, how: 'left' });
       case 'disk.lost':
-        return lose(machine(), event.data.what, origin);
+        return loseSwarmState(machine(), event.data.what, origin);
       case 'disk.swarm-deleted': {
         const record = machine();
         if (record.deleted !== 'identity') record.deleted = event.data.part;
-        if (record.conditions.daemon || record.conditions.power) loseDeleted(record, origin);
+        if (record.conditions.daemon || record.conditions.power) applyDeletedState(record, origin);
         return;
       }
       case 'swarm.init':
@@ -167,7 +167,7 @@ export class NodeHistory {
         if (origin.id !== event.id) machine().failed = origin;
         return;
       case 'swarm.unlock':
-        return repair(machine(), origin);
+        return recordRepair(machine(), origin);
       case 'agent.session': {
         const record = this.machines.get(event.machine ?? '');
         if (!record) return;
@@ -322,17 +322,17 @@ function noteFault(
 ): void {
   switch (fault.kind) {
     case 'cable-cut':
-      return fail(machine, 'cable', ref);
+      return beginFault(machine, 'cable', ref);
     case 'cable-mend':
       machine.reconnected = ref;
-      return repair(machine, ref, 'cable');
+      return recordRepair(machine, ref, 'cable');
     case 'daemon-resume':
-      return repair(machine, ref, 'paused');
+      return recordRepair(machine, ref, 'paused');
     // The machine stays out until its daemon has started.
     case 'power-on':
     case 'daemon-start':
     case 'daemon-restart':
-      return repair(machine, ref);
+      return recordRepair(machine, ref);
     case 'disk-mend':
       if (machine.managerFailed?.isRetrying) machine.managerFailed = null;
       return void machine.faults.delete('disk-full');
@@ -352,7 +352,7 @@ function noteFault(
   }
 }
 
-function fail(machine: MachineRecord, condition: Condition, ref: EventRef): void {
+function beginFault(machine: MachineRecord, condition: HostFault, ref: EventRef): void {
   // A failure during a boot is a new one, although the earlier conditions have not been cleared yet.
   if (machine.repaired && machine.repaired.id > (machine.conditions[condition]?.id ?? 0))
     delete machine.conditions[condition];
@@ -361,27 +361,27 @@ function fail(machine: MachineRecord, condition: Condition, ref: EventRef): void
 }
 
 /** Clears these faults. Those that remain inherit the start of the outage. */
-function end({ conditions }: MachineRecord, ...ended: Condition[]): void {
+function clearFaults({ conditions }: MachineRecord, ...ended: HostFault[]): void {
   const began = earliest(Object.values(conditions));
   for (const condition of ended) delete conditions[condition];
-  for (const left of Object.keys(conditions) as Condition[]) if (began) conditions[left] = began;
+  for (const left of Object.keys(conditions) as HostFault[]) if (began) conditions[left] = began;
 }
 
-function repair(machine: MachineRecord, ref: EventRef, condition?: Condition): void {
-  if (condition) end(machine, condition);
+function recordRepair(machine: MachineRecord, ref: EventRef, condition?: HostFault): void {
+  if (condition) clearFaults(machine, condition);
   machine.repaired = ref;
   machine.firstSession = null;
   machine.refused = null;
 }
 
-function lose(machine: MachineRecord, part: 'everything' | 'identity' | 'raft', ref: EventRef): void {
+function loseSwarmState(machine: MachineRecord, part: 'everything' | 'identity' | 'raft', ref: EventRef): void {
   const { power, daemon } = machine.conditions;
   if (part === 'raft') machine.logLost = ref;
-  else depart(machine, { ...ref, how: 'state-lost', stopped: earliest([power, daemon]) });
+  else recordDeparture(machine, { ...ref, how: 'state-lost', stopped: earliest([power, daemon]) });
 }
 
-function loseDeleted(machine: MachineRecord, ref: EventRef): void {
-  if (machine.deleted) lose(machine, machine.deleted, ref);
+function applyDeletedState(machine: MachineRecord, ref: EventRef): void {
+  if (machine.deleted) loseSwarmState(machine, machine.deleted, ref);
   machine.deleted = null;
 }
 
@@ -390,10 +390,10 @@ export const hasFailedOnDisk = (machine: MachineRecord | undefined): boolean =>
   isAfter(machine?.managerFailed, machine?.faults.get('disk-full'));
 
 /** When a host's firewall last began to drop the managers' port. */
-export const raftPortClosed = (machine: MachineRecord | undefined): EventRef | undefined =>
+export const raftPortClosedAt = (machine: MachineRecord | undefined): EventRef | undefined =>
   machine?.faults.get(`port-close ${MANAGER_PORT}/tcp`);
 
-function depart(machine: MachineRecord, departure: Departure): void {
-  if (!machine.hasDeparted) append(machine.departures, departure, MOST_DEPARTURES);
+function recordDeparture(machine: MachineRecord, departure: Departure): void {
+  if (!machine.hasDeparted) appendBounded(machine.departures, departure, MAX_DEPARTURES);
   machine.hasDeparted = true;
 }

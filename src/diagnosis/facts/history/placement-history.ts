@@ -6,32 +6,32 @@
  */
 import type { EventId, EventKind, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { PlacementCause } from '../../../protocol/surprise.ts';
-import { type Reading, readingsOf, unavailability, unreadyNodes } from '../placement-causes.ts';
-import { append, type EventRef, objectId, refOf, SECOND } from './event-ref.ts';
+import { type CauseMatch, causeMatchesOf, unavailabilityCauses, unreadyNodes } from '../placement-causes.ts';
+import { appendBounded, type EventRef, objectId, refOf, SECOND } from './event-ref.ts';
 import type { ServiceHistory } from './service-history.ts';
 import { predecessorOf } from './task-record.ts';
 
 /** How many decisions fit a cause. `event` is the first for which the cause was decisive, or 0. */
-export interface Support {
+export interface CauseCount {
   cause: PlacementCause;
   count: number;
   event: EventId;
 }
 
 /** A count of decisions, with their causes in order of appearance. */
-export interface Share {
+export interface DecisionTally {
   count: number;
-  causes: Map<string, Support>;
+  causes: Map<string, CauseCount>;
 }
 
-export interface Batch {
+export interface PlacementBatch {
   first: EventRef;
   lastAt: Micros;
   serviceIds: Set<string>;
   /** All of its decisions, with the ways in which other nodes were unavailable. */
-  whole: Share;
+  whole: DecisionTally;
   /** The decisions for each node, by host name. */
-  nodes: Map<string, Share>;
+  nodes: Map<string, DecisionTally>;
   /** The nodes that were ranked for any of its tasks, and the most that passed the filters at once. */
   ranked: Set<string>;
   mostCandidates: number;
@@ -44,10 +44,10 @@ export interface Batch {
 }
 
 /** Decisions that follow each other faster than this belong to one action. */
-export const ONE_ACTION: Micros = SECOND;
+export const SAME_ACTION_WITHIN: Micros = SECOND;
 const RECENT_BATCHES = 4;
 
-const OPENERS: ReadonlySet<EventKind> = new Set([
+const BEGINS_BATCH: ReadonlySet<EventKind> = new Set([
   'service.created',
   'service.updated',
   'service.rolled-back',
@@ -65,18 +65,18 @@ type Decision = EventOf<'scheduler.decision'>;
 
 export class PlacementHistory {
   /** Oldest first. */
-  readonly batches: Batch[] = [];
+  readonly batches: PlacementBatch[] = [];
   readonly #services: ServiceHistory;
   #hasNewAction = false;
   /** The latest decision with detail, and what was read from it. */
-  #traced: { key: string; own: Reading[]; shared: Reading[] } | null = null;
+  #traced: { key: string; own: CauseMatch[]; shared: CauseMatch[] } | null = null;
 
   constructor(services: ServiceHistory) {
     this.#services = services;
   }
 
   note(event: TraceEvent): void {
-    if (OPENERS.has(event.kind)) this.#hasNewAction = true;
+    if (BEGINS_BATCH.has(event.kind)) this.#hasNewAction = true;
     if (event.kind !== 'scheduler.decision' || event.data.preassigned) return;
     const task = this.#services.tasks.get(objectId(event, 'task') ?? '');
     const before = task && !task.opensSlot ? predecessorOf(task) : undefined;
@@ -87,28 +87,29 @@ export class PlacementHistory {
     this.#count(batch, event);
   }
 
-  #batchFor(event: Decision): Batch {
+  #batchFor(event: Decision): PlacementBatch {
     const last = this.batches.at(-1);
-    const batch = last && (!this.#hasNewAction || event.at - last.lastAt < ONE_ACTION) ? last : emptyBatch(event);
-    if (batch !== last) append(this.batches, batch, RECENT_BATCHES);
+    const batch =
+      last && (!this.#hasNewAction || event.at - last.lastAt < SAME_ACTION_WITHIN) ? last : emptyBatch(event);
+    if (batch !== last) appendBounded(this.batches, batch, RECENT_BATCHES);
     this.#hasNewAction = false;
     batch.lastAt = event.at;
     return batch;
   }
 
   /** Once the tracing budget is used up, a decision counts like the last traced one of the same search and node. */
-  #count(batch: Batch, event: Decision): void {
+  #count(batch: PlacementBatch, event: Decision): void {
     const { id, at, data } = event;
     const serviceId = objectId(event, 'service') ?? '';
     const key = `${at} ${serviceId} ${data.node}`;
     if (data.ranking) {
-      const shared = unavailability(data).map((cause) => ({ cause, isDecisive: true }));
-      this.#traced = { key, own: readingsOf(data), shared };
+      const shared = unavailabilityCauses(data).map((cause) => ({ cause, isDecisive: true }));
+      this.#traced = { key, own: causeMatchesOf(data), shared };
     }
     const { own = [], shared = [] } = this.#traced?.key === key ? this.#traced : {};
-    const share = batch.nodes.get(data.node) ?? emptyShare();
-    batch.nodes.set(data.node, share);
-    addTo(share, own, id);
+    const tally = batch.nodes.get(data.node) ?? emptyTally();
+    batch.nodes.set(data.node, tally);
+    addTo(tally, own, id);
     addTo(batch.whole, shared, id);
     batch.serviceIds.add(serviceId);
     batch.mostCandidates = Math.max(batch.mostCandidates, data.candidates);
@@ -117,14 +118,14 @@ export class PlacementHistory {
   }
 }
 
-const emptyShare = (): Share => ({ count: 0, causes: new Map() });
+const emptyTally = (): DecisionTally => ({ count: 0, causes: new Map() });
 
-function emptyBatch(first: EventRef): Batch {
+function emptyBatch(first: EventRef): PlacementBatch {
   return {
     first: refOf(first),
     lastAt: first.at,
     serviceIds: new Set(),
-    whole: emptyShare(),
+    whole: emptyTally(),
     nodes: new Map(),
     ranked: new Set(),
     mostCandidates: 0,
@@ -134,12 +135,12 @@ function emptyBatch(first: EventRef): Batch {
   };
 }
 
-function addTo(share: Share, readings: readonly Reading[], event: EventId): void {
-  share.count++;
-  for (const { cause, isDecisive } of readings) {
+function addTo(tally: DecisionTally, matches: readonly CauseMatch[], event: EventId): void {
+  tally.count++;
+  for (const { cause, isDecisive } of matches) {
     const key = JSON.stringify(cause);
-    const support = share.causes.get(key) ?? { cause, count: 0, event: 0 };
-    share.causes.set(key, support);
+    const support = tally.causes.get(key) ?? { cause, count: 0, event: 0 };
+    tally.causes.set(key, support);
     support.count++;
     if (isDecisive) support.event ||= event;
   }

@@ -19,9 +19,9 @@ export class Proposals {
   /** Takes every event. */
   note(event: TraceEvent): void {
     if (event.kind === 'store.commit' && this.#open.length > 0) {
-      const isOwn = (proposal: Proposal): boolean => proposal.event.machine === event.machine;
-      for (const proposal of this.#open.filter(isOwn)) proposal.onCommit?.();
-      this.#open = this.#open.filter((proposal) => !isOwn(proposal));
+      const isFromCommitter = (proposal: Proposal): boolean => proposal.event.machine === event.machine;
+      for (const proposal of this.#open.filter(isFromCommitter)) proposal.onCommit?.();
+      this.#open = this.#open.filter((proposal) => !isFromCommitter(proposal));
     }
     if (event.kind !== 'manager.leader.started') return;
     for (const proposal of this.#open.splice(0).reverse())

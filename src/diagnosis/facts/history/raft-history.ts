@@ -3,7 +3,7 @@
 import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Hindrance, StepDown } from '../../../protocol/story.ts';
-import { append, type EventRef, objectId, refOf } from './event-ref.ts';
+import { appendBounded, type EventRef, objectId, refOf } from './event-ref.ts';
 
 /** One manager's attempt to be elected. */
 export interface Campaign extends EventRef {
@@ -35,9 +35,9 @@ export interface Leadership extends EventRef {
   forced: EventRef | null;
 }
 
-export const MOST_CAMPAIGNS = 256;
-const MOST_LEADERSHIPS = 64;
-const MOST_HINDRANCES = 64;
+export const MAX_CAMPAIGNS = 256;
+const MAX_LEADERSHIPS = 64;
+const MAX_HINDRANCES = 64;
 
 export class RaftHistory {
   readonly campaigns: Campaign[] = [];
@@ -77,11 +77,11 @@ export class RaftHistory {
           fault,
           lastVoteAt: event.at,
         };
-        return append(this.campaigns, campaign, MOST_CAMPAIGNS);
+        return appendBounded(this.campaigns, campaign, MAX_CAMPAIGNS);
       }
       case 'input.fault': {
         const hindrance = hindranceOf(event.data);
-        if (hindrance) append(this.#hindrances, { ...refOf(event), hindrance }, MOST_HINDRANCES);
+        if (hindrance) appendBounded(this.#hindrances, { ...refOf(event), hindrance }, MAX_HINDRANCES);
         if (event.data.kind === 'raft-hold') this.held = refOf(event);
         if (event.data.kind === 'raft-release') this.released = refOf(event);
         return;
@@ -98,10 +98,10 @@ export class RaftHistory {
         const forced = this.#forced?.machine === machine ? refOf(this.#forced) : null;
         if (forced && members === 1) this.#dropAllBut(this.#forced?.nodeId);
         this.#forced = null;
-        return append(
+        return appendBounded(
           this.leaderships,
           { ...won, ended: null, steppedDownTo: null, stepDown: null, hasFailed: false, forced },
-          MOST_LEADERSHIPS,
+          MAX_LEADERSHIPS,
         );
       }
       case 'manager.leader.started': {
@@ -171,12 +171,12 @@ export class RaftHistory {
   }
 
   #end(event: TraceEvent, term: number | null): void {
-    const own = this.leaderships.findLast(({ leader }) => leader === event.machine);
-    if (!own || own.ended) return;
-    own.ended = refOf(event);
-    own.steppedDownTo = term;
-    own.hasFailed = event.kind === 'manager.failed';
-    own.stepDown = this.#stepDownOf(event, own.leader);
+    const leadership = this.leaderships.findLast(({ leader }) => leader === event.machine);
+    if (!leadership || leadership.ended) return;
+    leadership.ended = refOf(event);
+    leadership.steppedDownTo = term;
+    leadership.hasFailed = event.kind === 'manager.failed';
+    leadership.stepDown = this.#stepDownOf(event, leadership.leader);
   }
 
   #stepDownOf(event: TraceEvent, leader: string): StepDown | null {

@@ -7,17 +7,17 @@ import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/eve
 import type { AllocationFailure } from '../../../protocol/reasons.ts';
 import type { QuietEnd, ServiceChange } from '../../../protocol/story.ts';
 import { imageMeantIn } from '../similar-image.ts';
-import { append, type EventRef, isAfter, latest, objectId, refOf } from './event-ref.ts';
+import { appendBounded, type EventRef, isAfter, latest, objectId, refOf } from './event-ref.ts';
 import type { NodeHistory } from './node-history.ts';
 import type { Proposals } from './proposals.ts';
 import {
+  DEPENDENT_EXIT_WITHIN,
   type Displacement,
   type Failure,
   failureOf,
-  isOfSpec,
-  JUST_BEFORE,
-  quietEndOf,
+  hasCurrentSpec,
   type TaskRecord,
+  unreportedEndOf,
 } from './task-record.ts';
 
 export interface ServiceRecord {
@@ -38,7 +38,7 @@ export interface ServiceRecord {
   emptied: EventRef | null;
   /** The latest request to remove it. */
   removed: EventRef | null;
-  update: Update | null;
+  update: ServiceUpdate | null;
   /** When the scheduler last found no node for one of its tasks. It outlasts the task's own record. */
   unfit: EventRef | null;
   unallocated: AllocationFailure | null;
@@ -48,7 +48,7 @@ export interface ServiceRecord {
   lastEvent: EventRef;
   slots: Map<string, TaskRecord[]>;
   /** The slots whose recent tasks include a failure, or one that was not restarted. */
-  troubled: Set<TaskRecord[]>;
+  failedSlots: Set<TaskRecord[]>;
   /** For each slot, the first task that ran on each node, if that is no longer among its recent ones. */
   earlier: Map<TaskRecord[], TaskRecord[]>;
   /** The creation of the newest task that opened a slot, and is no longer among its recent ones. */
@@ -56,7 +56,7 @@ export interface ServiceRecord {
 }
 
 /** A rolling update or a rollback. It begins with the change of the spec. */
-export interface Update extends EventRef {
+export interface ServiceUpdate extends EventRef {
   changes: SpecChanges;
   isManualRollback: boolean;
   state: UpdateStateName;
@@ -80,12 +80,15 @@ export interface Update extends EventRef {
 }
 
 /** Returns how the update's first lost task ended, for the cases that Docker's error does not explain. */
-export function quietEndIn(update: Update | null | undefined, failure = update?.failure): { end?: QuietEnd } {
-  return !failure && update?.displaced ? { end: update.displaced } : quietEndOf(failure);
+export function updateFailureEnd(
+  update: ServiceUpdate | null | undefined,
+  failure = update?.failure,
+): { end?: QuietEnd } {
+  return !failure && update?.displaced ? { end: update.displaced } : unreportedEndOf(failure);
 }
 
 /** A command asks for these changes, and the leader traces them before it commits them. */
-const REQUESTED: ReadonlySet<string> = new Set([
+const REQUESTED_CHANGES: ReadonlySet<string> = new Set([
   'service.created',
   'service.updated',
   'service.rolled-back',
@@ -125,7 +128,7 @@ export class ServiceHistory {
   }
 
   /** The recent tasks that were assigned to a node. */
-  on(nodeId: string): TaskRecord[] {
+  tasksOn(nodeId: string): TaskRecord[] {
     return [...(this.#byNode.get(nodeId) ?? [])];
   }
 
@@ -142,7 +145,7 @@ export class ServiceHistory {
     if (serviceId !== undefined && event.kind.startsWith('service.')) {
       const service = this.#service(serviceId, event);
       const change = (): void => noteService(service, event);
-      return REQUESTED.has(event.kind) ? this.#proposals.propose(event, service, change) : change();
+      return REQUESTED_CHANGES.has(event.kind) ? this.#proposals.propose(event, service, change) : change();
     }
     if (taskId !== undefined) return this.#noteTask(event, taskId, serviceId);
     if (event.kind === 'allocator.waiting' && serviceId)
@@ -150,7 +153,7 @@ export class ServiceHistory {
   }
 
   /** Ignores the tasks of another swarm. One that was split off uses the same service ids and slots. */
-  noteOfRival(event: TraceEvent): void {
+  noteOtherSwarm(event: TraceEvent): void {
     if (event.kind === 'task.created') this.#outlived.add(objectId(event, 'task') ?? '');
   }
 
@@ -199,7 +202,7 @@ export class ServiceHistory {
         return;
       case 'task.left':
         task.left = { ...ref, condition: event.data.condition, maxAttempts: event.data.maxAttempts };
-        return void this.services.get(serviceId ?? '')?.troubled.add(task.slot);
+        return void this.services.get(serviceId ?? '')?.failedSlots.add(task.slot);
       case 'scheduler.unfit':
         this.#noteUnfit(task, ref);
         task.unfit = { ...(task.unfit ?? ref), last: ref, detail: event.data.refused ? event.data : null };
@@ -310,14 +313,15 @@ export class ServiceHistory {
 
   #fail(service: ServiceRecord, task: TaskRecord, ref: EventRef, details: Parameters<typeof failureOf>[2]): void {
     const stop = this.#lastStop;
-    const followsStop = stop !== null && stop.serviceId !== service.id && ref.at - stop.at < JUST_BEFORE;
+    const followsStop = stop !== null && stop.serviceId !== service.id && ref.at - stop.at < DEPENDENT_EXIT_WITHIN;
     task.failure = failureOf(task, ref, details, service.specChanged, followsStop);
-    service.troubled.add(task.slot);
+    service.failedSlots.add(task.slot);
     service.firstStart.interrupted ??= ref;
     const { update, specChanged } = service;
     if (!update || !isAfter(task.created, update)) return;
     update.failure ??= task.failure;
-    if (update.state === 'rollback_started' && isOfSpec(task, specChanged)) update.rollbackFailure ??= task.failure;
+    if (update.state === 'rollback_started' && hasCurrentSpec(task, specChanged))
+      update.rollbackFailure ??= task.failure;
   }
 
   #addTask(service: ServiceRecord, id: string, key: string): TaskRecord {
@@ -356,8 +360,8 @@ export class ServiceHistory {
       this.forgottenStops.set(oldest.nodeId, latest([this.forgottenStops.get(oldest.nodeId), oldest.stopped]));
     if (oldest?.stopped && !oldest.ended) this.#outlived.add(oldest.id);
     if (service.update && oldest?.isOfUpdate && !oldest.running && !oldest.ended) service.update.outlived = oldest;
-    append(slot, task, TASKS_PER_SLOT);
-    if (!slot.some(({ failure, left }) => failure || left)) service.troubled.delete(slot);
+    appendBounded(slot, task, TASKS_PER_SLOT);
+    if (!slot.some(({ failure, left }) => failure || left)) service.failedSlots.delete(slot);
     this.tasks.set(id, task);
     return task;
   }
@@ -380,7 +384,7 @@ export class ServiceHistory {
         published: null,
         lastEvent: event,
         slots: new Map(),
-        troubled: new Set(),
+        failedSlots: new Set(),
         earlier: new Map(),
         forgotten: null,
       };
@@ -399,7 +403,7 @@ export class ServiceHistory {
     const old = this.services.get(ids.at(-1 - REMOVED_WITH_TASKS) ?? '');
     for (const slot of old?.slots.values() ?? []) for (const task of slot) this.#drop(task);
     old?.slots.clear();
-    old?.troubled.clear();
+    old?.failedSlots.clear();
     old?.earlier.clear();
     for (const oldest of ids.slice(0, -REMOVED_KEPT)) {
       this.#removed.delete(oldest);
@@ -456,7 +460,8 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
     case 'service.rolled-back': {
       const { name, ...changes } = event.data;
       service.changed = { ...ref, changes };
-      if (changes.replicas) service.scaled = scaledAgain(service, { ...ref, name, ...changes.replicas, extended: ref });
+      if (changes.replicas)
+        service.scaled = mergeScaling(service, { ...ref, name, ...changes.replicas, extended: ref });
       if (changes.replicas?.to === 0) service.emptied = ref;
       if (changes.newTemplate) service.specChanged = ref;
       if (service.firstStart.running && (changes.newTemplate || changes.replicas))
@@ -525,7 +530,7 @@ function beginUpdate(service: ServiceRecord, ref: EventRef): void {
   };
 }
 
-function scaledAgain(
+function mergeScaling(
   { scaled, slots }: ServiceRecord,
   change: NonNullable<ServiceRecord['scaled']>,
 ): ServiceRecord['scaled'] {

@@ -6,10 +6,10 @@ import { objectId } from './event-ref.ts';
 export type SwarmId = EventId;
 
 /** The kinds of event that concern one swarm's Raft group or store, and not a host. */
-const OF_SWARM =
+const SWARM_EVENT =
   /^((raft|store|service|task|node|scheduler|allocator|network|manager\.leader)\.|swarm\.(init|force-new-cluster)$)/;
-const ENDS_OFFICE = /^(raft\.stepped-down|manager\.(stopped|failed)|machine\.power-off|daemon\.(stopped|paused))$/;
-const MOST_CHANGES = 16;
+const ENDS_LEADERSHIP = /^(raft\.stepped-down|manager\.(stopped|failed)|machine\.power-off|daemon\.(stopped|paused))$/;
+const MAX_CHANGES = 16;
 
 export class Swarms {
   /** By host: the swarms that it has managed, oldest first. */
@@ -50,7 +50,7 @@ export class Swarms {
       case 'raft.leader':
         return void this.#inOffice.add(machine);
       default:
-        if (this.#inOffice.has(machine) && ENDS_OFFICE.test(event.kind)) this.#inOffice.delete(machine);
+        if (this.#inOffice.has(machine) && ENDS_LEADERSHIP.test(event.kind)) this.#inOffice.delete(machine);
     }
   }
 
@@ -60,15 +60,15 @@ export class Swarms {
   }
 
   /** Returns true if another swarm has made decisions during this one's life, without having taken its place. */
-  hadRival(swarm: SwarmId): boolean {
+  hadOtherSwarm(swarm: SwarmId): boolean {
     return !this.#superseded.has(swarm) && [...this.#lastCommit].some(([other, id]) => other !== swarm && id > swarm);
   }
 
-  isOfRival({ id, kind, machine }: TraceEvent, swarm: SwarmId): boolean {
-    return id > swarm && machine !== undefined && OF_SWARM.test(kind) && this.of(machine, id) !== swarm;
+  isFromOtherSwarm({ id, kind, machine }: TraceEvent, swarm: SwarmId): boolean {
+    return id > swarm && machine !== undefined && SWARM_EVENT.test(kind) && this.of(machine, id) !== swarm;
   }
 
   #enter(host: string, since: EventId, swarm: SwarmId): void {
-    this.#changes.set(host, [...(this.#changes.get(host) ?? []), { since, swarm }].slice(-MOST_CHANGES));
+    this.#changes.set(host, [...(this.#changes.get(host) ?? []), { since, swarm }].slice(-MAX_CHANGES));
   }
 }

@@ -73,13 +73,13 @@ export interface Failure extends EventRef {
 /** After repeated failures, a task must run for at least this long to have ended them. */
 export const STABLE_AFTER = 10 * SECOND;
 /** Two failures make a loop if the second came this soon. Otherwise it takes three. */
-export const SHORT_LIFE = 15 * SECOND;
+export const QUICK_FAILURE_WITHIN = 15 * SECOND;
 /** A task that has run for longer than this has ended its slot's streak of failures. */
 const LONGEST_IN_STREAK = 300 * SECOND;
 /** A task that has run for this long also ends the streak, if the one before it failed much sooner. */
 const OUTLIVES_STREAK = 60 * SECOND;
 /** A task that exits this soon after another one may have depended on it. */
-export const JUST_BEFORE = 5 * SECOND;
+export const DEPENDENT_EXIT_WITHIN = 5 * SECOND;
 
 /**
  * Builds a task's failure, and decides whether it continues the slot's streak of failures. A streak ends with a new
@@ -98,21 +98,21 @@ export function failureOf(
   const earlier = task.slot.slice(0, task.slot.indexOf(task));
   const before = earlier.findLast((one) => one.failure || one.stopped?.isRemoved || hasStayedUp(one));
   const hasStartedSince = earlier.some(({ running }) => isAfter(running, before?.failure));
-  const previous = before && !before.stopped?.isRemoved && isOfSpec(before, specChanged) ? before.failure : null;
+  const previous = before && !before.stopped?.isRemoved && hasCurrentSpec(before, specChanged) ? before.failure : null;
   const isRejected = details.kind === 'rejected';
   const continues =
     previous &&
     ((isRejected && !hasStartedSince) || !previous.isNeverStarted) &&
     previous.kind !== 'killed' &&
     details.kind !== 'killed' &&
-    !(followsStop && details.kind === 'exited' && lifetime > 2 * SHORT_LIFE) &&
+    !(followsStop && details.kind === 'exited' && lifetime > 2 * QUICK_FAILURE_WITHIN) &&
     lifetime <= Math.min(LONGEST_IN_STREAK, Math.max(OUTLIVES_STREAK, 3 * previous.lifetime));
   // Two exits far apart are no loop, so a much quicker third one has nothing to do with the first.
   const isNewLoop =
     continues &&
     previous.kind === 'exited' &&
     previous.streak === 2 &&
-    previous.lifetime > 2 * Math.max(lifetime, SHORT_LIFE);
+    previous.lifetime > 2 * Math.max(lifetime, QUICK_FAILURE_WITHIN);
   return {
     ...ref,
     ...details,
@@ -130,7 +130,7 @@ function hasStayedUp({ running, exited, stopped }: TaskRecord): boolean {
 }
 
 /** Returns why a task ended where Docker's error does not say, as for an unhealthy task that exits with code 0. */
-export function quietEndOf(failure: Failure | null | undefined): { end?: QuietEnd } {
+export function unreportedEndOf(failure: Failure | null | undefined): { end?: QuietEnd } {
   if (failure?.wasDiskFull) return { end: 'disk-full' };
   if (failure?.kind === 'killed') return { end: 'killed' };
   if (!failure || failure.error || failure.exitCode !== 0) return {};
@@ -141,5 +141,5 @@ export function quietEndOf(failure: Failure | null | undefined): { end?: QuietEn
 export const predecessorOf = (task: TaskRecord): TaskRecord | undefined => task.slot[task.slot.indexOf(task) - 1];
 
 /** Returns true if the task was created from the template that this change introduced. */
-export const isOfSpec = ({ created }: TaskRecord, specChanged: EventRef | null): boolean =>
+export const hasCurrentSpec = ({ created }: TaskRecord, specChanged: EventRef | null): boolean =>
   specChanged === null || (created !== null && created.id > specChanged.id);

@@ -2,7 +2,7 @@
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 
 /** Returns the ids of the workloads that this one has called, or that have called it. */
-export function neighbours(id: string, side: 'called' | 'calling', { network }: Snapshot): string[] {
+export function callNeighbours(id: string, side: 'called' | 'calling', { network }: Snapshot): string[] {
   const ids = (network?.connections ?? []).flatMap(({ from, to }) => {
     const [own, other] = side === 'called' ? [from, to] : [to, from];
     return own?.id === id && other && other.id !== id ? other.id : [];
@@ -11,8 +11,8 @@ export function neighbours(id: string, side: 'called' | 'calling', { network }: 
 }
 
 /** Returns the service's id and those of all behind it, the nearest first. */
-export function chainFrom(id: string, snapshot: Snapshot): string[] {
+export function callChainFrom(id: string, snapshot: Snapshot): string[] {
   const chain = new Set([id]);
-  for (const one of chain) for (const next of neighbours(one, 'called', snapshot)) chain.add(next);
+  for (const one of chain) for (const next of callNeighbours(one, 'called', snapshot)) chain.add(next);
   return [...chain];
 }

@@ -29,8 +29,10 @@ export const hasDeparted = (outage: NodeOutage | null): outage is 'left' | 'stat
   outage === 'left' || outage === 'state-lost';
 
 /** Returns true if the node's host has joined the swarm again, under another id. */
-export const hasNewEntry = ({ id, machine }: AbsentNode, nodeWithId: (id: string) => NodeView | undefined): boolean =>
-  Boolean(machine?.nodeId && machine.nodeId !== id && nodeWithId(machine.nodeId));
+export const hasRejoinedAsNewNode = (
+  { id, machine }: AbsentNode,
+  nodeWithId: (id: string) => NodeView | undefined,
+): boolean => Boolean(machine?.nodeId && machine.nodeId !== id && nodeWithId(machine.nodeId));
 
 export function absentNodes(situation: Situation): AbsentNode[] {
   const { snapshot, history, machineNamed } = situation;
@@ -38,7 +40,7 @@ export function absentNodes(situation: Situation): AbsentNode[] {
   const add = (name: string, id: string, role: NodeView['role'], node?: NodeView): void => {
     const machine = machineNamed(name);
     const found = outageSince(name, id, machine, node, situation);
-    if (found || isUnheard(node, machine))
+    if (found || isMissedByManagers(node, machine))
       absent.push({ name, id, role, node, machine, outage: null, since: null, ...found });
   };
   // A node has no host name until its agent has connected once.
@@ -65,7 +67,7 @@ export function lostMembers({ quorum, machines }: Snapshot, { raft, nodes }: His
   });
 }
 
-function isUnheard(node: NodeView | undefined, machine: MachineView | undefined): boolean {
+function isMissedByManagers(node: NodeView | undefined, machine: MachineView | undefined): boolean {
   if (!node) return false;
   if (node.state === 'down' || node.silence) return true;
   return machine?.known === 'node' && (node.state !== 'ready' || node.manager?.reachability === 'unreachable');
@@ -101,8 +103,8 @@ function outageSince(
     const earlier = record?.departures.filter((one) => !down || one.id < down.id) ?? [];
     // The founder of a swarm has never joined it.
     const entered = joined(id) ?? history.raft.founded;
-    const own = entered && earlier.find((one) => one.isFinal && isAfter(one, entered));
-    const departure = own ?? earlier.at(-1) ?? record?.departures[0];
+    const finalDeparture = entered && earlier.find((one) => one.isFinal && isAfter(one, entered));
+    const departure = finalDeparture ?? earlier.at(-1) ?? record?.departures[0];
     return {
       outage: departure?.how ?? 'left',
       since: departure ? refOf(departure) : null,
@@ -143,7 +145,7 @@ function cutOffSince(
 }
 
 /** Returns the leader if a manager's link to it is cut. Unlike a worker, a manager cannot turn to another one. */
-export function cutLeader(
+export function unreachableLeader(
   machine: MachineView | undefined,
   { leader }: Reachability,
   { links }: History,
@@ -154,5 +156,5 @@ export function cutLeader(
 }
 
 /** Returns true for the entry that a refused join has left behind. */
-export const wasRefused = ({ name, since }: AbsentNode, { nodes }: History): boolean =>
+export const isFromRefusedJoin = ({ name, since }: AbsentNode, { nodes }: History): boolean =>
   nodes.machines.get(name)?.departures.some(({ id, isRefused }) => isRefused && id === since?.id) ?? false;

@@ -4,7 +4,7 @@ import { keepList } from '../../../lib/keep-rows.ts';
 import { isAlive } from '../../../protocol/really-running.ts';
 import type { ContainerView, NodeView, TaskView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, refOf } from '../history/event-ref.ts';
-import type { Selections } from './selections.ts';
+import type { FilterCaches } from './selections.ts';
 import type { Situation } from './situation.ts';
 
 export interface DeadTask {
@@ -14,7 +14,7 @@ export interface DeadTask {
 
 const NO_CONTAINERS: readonly ContainerView[] = [];
 
-export function deadTasks(situation: Situation, selections: Selections): DeadTask[] {
+export function deadTasks(situation: Situation, selections: FilterCaches): DeadTask[] {
   const { snapshot, absent, history, tasks, machineNamed } = situation;
   const deadOn = ({ id, machine: name }: NodeView): TaskView[] => {
     const machine = machineNamed(name);
@@ -37,14 +37,14 @@ export function deadTasks(situation: Situation, selections: Selections): DeadTas
 }
 
 /** Caches the result per node. Both lists keep their identity until something happens on that node. */
-const compared = new WeakMap<readonly TaskView[], { containers: readonly ContainerView[]; dead: TaskView[] }>();
+const deadTasksCache = new WeakMap<readonly TaskView[], { containers: readonly ContainerView[]; dead: TaskView[] }>();
 
 function withoutContainer(tasks: readonly TaskView[], containers: readonly ContainerView[]): TaskView[] {
   if (tasks.length === 0) return [];
-  const known = compared.get(tasks);
+  const known = deadTasksCache.get(tasks);
   if (known?.containers === containers) return known.dead;
   const alive = new Set(containers.filter(isAlive).map(({ taskId }) => taskId));
   const dead = tasks.filter(({ id }) => !alive.has(id));
-  compared.set(tasks, { containers, dead });
+  deadTasksCache.set(tasks, { containers, dead });
   return dead;
 }

@@ -4,19 +4,19 @@ import type { Reachability } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 
 /** A manager ignores the vote requests of one that is not in its own list of members, unless it has no list yet. */
-export const knows = ({ raft }: MachineView, { name }: MachineView): boolean =>
+export const listsAsMember = ({ raft }: MachineView, { name }: MachineView): boolean =>
   raft !== null && (raft.members.length === 0 || raft.members.includes(name));
 
 /** Returns a manager that does not know some others, if no candidate is known to a majority of its own members. */
-export function decidingStranger({ group }: Reachability): FindingFigures['no-leader']['outdated'] {
+export function blockingOutdatedManager({ group }: Reachability): FindingFigures['no-leader']['outdated'] {
   const canWin = (candidate: MachineView): boolean =>
-    2 * group.filter((voter) => knows(voter, candidate) && knows(candidate, voter)).length >
+    2 * group.filter((voter) => listsAsMember(voter, candidate) && listsAsMember(candidate, voter)).length >
     (candidate.raft?.members.length ?? 0);
   if (group.some(({ raft }) => !raft) || group.some(canWin)) return undefined;
   const [first] = group
     .map((manager) => ({
       node: manager.name,
-      unknown: group.filter((peer) => !knows(manager, peer)).map(({ name }) => name),
+      unknown: group.filter((peer) => !listsAsMember(manager, peer)).map(({ name }) => name),
     }))
     .filter(({ node, unknown }) => unknown.length > 0 && !unknown.includes(node));
   return first;

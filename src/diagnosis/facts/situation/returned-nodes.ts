@@ -2,7 +2,7 @@
 import { blockTowards } from '../../../protocol/reachability.ts';
 import type { MachineView, NodeView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
-import { cutLeader, disconnectedManager } from './absent-nodes.ts';
+import { disconnectedManager, unreachableLeader } from './absent-nodes.ts';
 import type { Situation } from './situation.ts';
 
 export interface ReturnedMachine {
@@ -17,7 +17,7 @@ export interface ReturnedMachine {
 }
 
 /** A daemon takes at least this long to boot. */
-export const BOOT = 0.6 * SECOND;
+export const BOOT_TIME = 0.6 * SECOND;
 /** A node that has not rejoined by then has a problem. It covers an election and TCP's longest backoff in practice. */
 export const REJOINS_WITHIN = 120 * SECOND;
 
@@ -26,7 +26,7 @@ const SESSION_PROVED_AFTER = 11 * SECOND;
 
 export function returnedMachines(situation: Situation): ReturnedMachine[] {
   const { history, now } = situation;
-  if (situation.snapshot.machines[0]?.known === 'node') return readyAgain(situation);
+  if (situation.snapshot.machines[0]?.known === 'node') return watchedReturns(situation);
   // No node can rejoin while the only manager is disconnected.
   if (disconnectedManager(situation.reach)) return [];
   const repairs = new Map<string, Pick<ReturnedMachine, 'repaired' | 'isHealed'>>();
@@ -67,7 +67,7 @@ export function returnedMachines(situation: Situation): ReturnedMachine[] {
 
 /** Returns true if another fault stops every connection of a node to the managers. */
 function isKeptOut(machine: MachineView, { reach, snapshot, history }: Situation): boolean {
-  if (cutLeader(machine, reach, history)) return true;
+  if (unreachableLeader(machine, reach, history)) return true;
   const isBlocked = (manager: MachineView): boolean =>
     manager !== machine && blockTowards(machine, manager, snapshot.links) !== null;
   // A manager that drops replies still registers and is not marked Down, so only `node-rejoining` reports it.
@@ -105,7 +105,7 @@ function wasLostAgain({ name, nodeId }: MachineView, repaired: EventRef, situati
 }
 
 /** A watched (real) swarm shows no repair, only a node that is Ready after it was Down. */
-function readyAgain({ history, now, machineNamed, nodeWithId }: Situation): ReturnedMachine[] {
+function watchedReturns({ history, now, machineNamed, nodeWithId }: Situation): ReturnedMachine[] {
   return [...history.nodes.nodes].flatMap(([id, { down, ready }]) => {
     if (!down || !ready || !isAfter(ready, down) || now - ready.at >= REJOINS_WITHIN) return [];
     const node = nodeWithId(id);
@@ -127,17 +127,17 @@ function healedBy(restored: EventRef, situation: Situation): string[] {
   const { machines } = situation.snapshot;
   const { links } = situation.history;
   const managers = managersAt(restored, situation);
-  const talks = (a: string, b: string, event: number): boolean => a === b || !links.cutSince(a, b, event);
+  const canTalk = (a: string, b: string, event: number): boolean => a === b || !links.cutSince(a, b, event);
   const groupBefore = (event: number): string[] => {
     const groups = managers
-      .map((one) => managers.filter((other) => talks(one, other, event)))
+      .map((one) => managers.filter((other) => canTalk(one, other, event)))
       .sort((a, b) => b.length - a.length);
-    const contacts = ([one = '']: string[]): number => machines.filter(({ name }) => talks(one, name, event)).length;
+    const contacts = ([one = '']: string[]): number => machines.filter(({ name }) => canTalk(one, name, event)).length;
     // Of managers that are each alone, the one that reaches the most hosts stands for the swarm.
     return (groups[0]?.length === 1 ? groups.sort((a, b) => contacts(b) - contacts(a)) : groups)[0] ?? [];
   };
   const reaches = (name: string, group: readonly string[], event: number): boolean =>
-    group.some((manager) => talks(name, manager, event));
+    group.some((manager) => canTalk(name, manager, event));
   const after = groupBefore(restored.id + 1);
   // No node has returned merely because a different lone manager now represents the swarm.
   const before = after.length === 1 ? after : groupBefore(restored.id);
@@ -163,32 +163,32 @@ function rejoinedAt(
   situation: Situation,
 ): EventRef | null {
   const { now, history, reach } = situation;
-  if (now < repaired.at + BOOT || machine.daemon !== 'running') return null;
+  if (now < repaired.at + BOOT_TIME || machine.daemon !== 'running') return null;
   const { firstSession = null, managerFailed } = history.nodes.machines.get(machine.name) ?? {};
   const { ready = null } = history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
   const after = (ref: EventRef | null | undefined): EventRef | null => (ref && isAfter(ref, repaired) ? ref : null);
   // A registration that was on its way can make a node Ready long before its agent has a session.
-  const moment = latest([{ id: repaired.id, at: repaired.at + BOOT }, after(ready) ?? after(firstSession)]);
+  const backAt = latest([{ id: repaired.id, at: repaired.at + BOOT_TIME }, after(ready) ?? after(firstSession)]);
   // No manager runs any more, so only the history knows.
-  if (!node) return after(firstSession) && moment;
+  if (!node) return after(firstSession) && backAt;
   // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later
   // input.
   const wasMember = machine.role === 'manager' && node.manager !== null && !after(history.raft.admitted.get(node.id));
   const isSettled =
-    !wasMember || Boolean(managerFailed && machine.troubles?.diskFull) || isAfter(history.lastInput, moment);
+    !wasMember || Boolean(managerFailed && machine.troubles?.diskFull) || isAfter(history.lastInput, backAt);
   const hasSession =
     Boolean(after(firstSession) || after(ready) || hasKeptSession(machine.name, repaired, situation)) &&
     node.state !== 'down';
-  if (hasSession && isSettled) return moment;
+  if (hasSession && isSettled) return backAt;
   // Its log proves that it has followed a leader since, even if a bad link makes it lose that one now and then.
   const elected = history.raft.after(repaired);
   if (hasSession && elected && (machine.raft?.entries.at(-1)?.term ?? 0) >= elected.term)
-    return latest([moment, elected]);
+    return latest([backAt, elected]);
   const term = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
   // A manager that was removed from the Raft group while it was away has no leader to follow.
   const follows =
     machine.raft === null || node.manager === null || (machine.raft.leader !== null && machine.raft.term === term);
   const isBack =
     reach.leader !== null && follows && machine.sessionWith !== null && node.state === 'ready' && !node.silence;
-  return isBack ? latest([moment, machine.raft && after(history.raft.leaderships.at(-1))]) : null;
+  return isBack ? latest([backAt, machine.raft && after(history.raft.leaderships.at(-1))]) : null;
 }

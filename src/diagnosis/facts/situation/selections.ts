@@ -2,11 +2,11 @@
 import { RowFilter } from '../../../lib/row-filter.ts';
 import type { ContainerView, MachineView, NodeView } from '../../../protocol/snapshot.ts';
 
-export class Selections {
+export class FilterCaches {
   readonly faulty = new RowFilter<MachineView>();
   readonly managers = new RowFilter<MachineView>();
-  readonly withAilingContainers = new RowFilter<MachineView>();
-  readonly strays = new RowFilter<MachineView>();
+  readonly withAbnormalContainers = new RowFilter<MachineView>();
+  readonly unlisted = new RowFilter<MachineView>();
   readonly inactive = new RowFilter<NodeView>();
   readonly empty = new RowFilter<NodeView>();
   readonly withDeadTasks = new RowFilter<NodeView>();

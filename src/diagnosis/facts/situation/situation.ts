@@ -24,10 +24,10 @@ import type { ServiceRecord } from '../history/service-history.ts';
 import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
 import { type AbsentNode, absentNodes, hasDeparted, lostMembers } from './absent-nodes.ts';
 import { type DeadTask, deadTasks } from './dead-tasks.ts';
+import { findOverloads, type Overload } from './overloads.ts';
 import { type ReturnedMachine, returnedMachines } from './returned-nodes.ts';
-import type { Selections } from './selections.ts';
+import type { FilterCaches } from './selections.ts';
 import { type SlotFailure, slotFailures } from './slot-failures.ts';
-import { type Strain, strains } from './strains.ts';
 import { isRunning, isWanted, type TaskIndex } from './task-index.ts';
 
 /** A wanted task whose container runs and has failed its latest health check. */
@@ -52,10 +52,10 @@ export class Situation {
   readonly reach: Reachability;
   /** True for a real swarm under `swarmscope watch`. Only the Engine API is known then, not the hosts behind it. */
   readonly isWatched: boolean;
-  readonly #caches: Selections;
+  readonly #caches: FilterCaches;
   #absent?: AbsentNode[];
   #returned?: ReturnedMachine[];
-  #overloads?: Strain[];
+  #overloads?: Overload[];
   #dead?: DeadTask[];
   #servicesWithUnknownTasks?: Set<string>;
   #servicesWithStaleCount?: Set<string | null>;
@@ -64,12 +64,12 @@ export class Situation {
   readonly #failures = new Map<string, SlotFailure[]>();
 
   /** `tasks` must be up to date with this snapshot. */
-  constructor(snapshot: Snapshot, history: History, tasks: TaskIndex, selections: Selections) {
+  constructor(snapshot: Snapshot, history: History, tasks: TaskIndex, caches: FilterCaches) {
     this.snapshot = snapshot;
     this.history = history;
     this.tasks = tasks;
     this.now = snapshot.now;
-    this.#caches = selections;
+    this.#caches = caches;
     this.isWatched = snapshot.machines[0]?.known === 'node' || Boolean(snapshot.stale);
     // A watched manager that is being demoted has the role of a worker, and is still a member.
     const machines = this.isWatched ? snapshot.machines : this.managers.map((one) => asVoter(one, history));
@@ -106,8 +106,8 @@ export class Situation {
    * The machines with a container that fails its health check, is paused, is being stopped, has outlived its task, or
    * was given a Docker option as an argument.
    */
-  get withAilingContainers(): readonly MachineView[] {
-    return this.#caches.withAilingContainers.select(this.snapshot.machines, ({ containers }) =>
+  get withAbnormalContainers(): readonly MachineView[] {
+    return this.#caches.withAbnormalContainers.select(this.snapshot.machines, ({ containers }) =>
       containers.some(
         ({ state, failedCheck, stopping, strayOption, isRerun }) =>
           failedCheck || isRerun || stopping || strayOption || state === 'paused',
@@ -116,9 +116,9 @@ export class Situation {
   }
 
   /** The machines whose node the managers do not list. */
-  get strays(): readonly MachineView[] {
+  get unlistedMachines(): readonly MachineView[] {
     const { machines, nodes } = this.snapshot;
-    return this.#caches.strays.select(machines, ({ nodeId }) => nodeId && !this.nodeWithId(nodeId), [nodes]);
+    return this.#caches.unlisted.select(machines, ({ nodeId }) => nodeId && !this.nodeWithId(nodeId), [nodes]);
   }
 
   /** The nodes whose availability is Pause or Drain. */
@@ -139,7 +139,7 @@ export class Situation {
     return this.history.services.services.get(id);
   }
 
-  recordOf({ id }: TaskView): TaskRecord | undefined {
+  taskRecordOf({ id }: TaskView): TaskRecord | undefined {
     return this.history.services.tasks.get(id);
   }
 
@@ -154,11 +154,11 @@ export class Situation {
   }
 
   /** Returns true if the task's container runs, and the task waits for its first health check to pass. */
-  readonly awaitsCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'starting';
+  readonly awaitsHealthCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'starting';
 
   /** Returns true if the task is held for the restart delay, which neither a drain nor the updater applies. */
-  readonly awaitsDelay = (task: TaskView): boolean => {
-    const record = this.recordOf(task);
+  readonly awaitsRestartDelay = (task: TaskView): boolean => {
+    const record = this.taskRecordOf(task);
     const isDrained = this.nodeWithId((record && predecessorOf(record)?.nodeId) ?? '')?.availability === 'drain';
     return task.desiredState === 'ready' && !record?.isOfUpdate && !isDrained;
   };
@@ -187,8 +187,8 @@ export class Situation {
     return found;
   }
 
-  get strains(): Strain[] {
-    this.#overloads ??= strains(this);
+  get overloads(): Overload[] {
+    this.#overloads ??= findOverloads(this);
     return this.#overloads;
   }
 
@@ -198,7 +198,7 @@ export class Situation {
   }
 
   /** Counts a service's tasks that the managers list as running and whose containers really run. */
-  runningOf({ id, live, running }: ServiceView): number {
+  runningCount({ id, live, running }: ServiceView): number {
     return (live ?? running) - this.deadTasks.filter(({ task }) => task.serviceId === id).length;
   }
 
@@ -206,7 +206,7 @@ export class Situation {
   readonly runs = (task: TaskView): boolean => isRunning(task) && !this.deadTasks.some((dead) => dead.task === task);
 
   /** Counts the task containers on machines that are Down. The managers still wait for those of jobs. */
-  oldContainers(machines: readonly MachineView[]): number {
+  countOldContainers(machines: readonly MachineView[]): number {
     const isOld = ({ state, taskId }: ContainerView): boolean => {
       const task = this.tasks.get(taskId ?? '');
       return state === 'running' && taskId !== null && task?.desiredState !== 'complete';
@@ -218,7 +218,7 @@ export class Situation {
    * The ids of the services whose count in `docker service ls` is too high: it includes tasks that an absent node last
    * reported as running, although they are unwanted or their node is Down.
    */
-  get withStaleCount(): ReadonlySet<string | null> {
+  get servicesWithStaleCount(): ReadonlySet<string | null> {
     this.#servicesWithStaleCount ??= new Set(
       this.absent.flatMap(({ id, node }) =>
         this.tasks
@@ -240,7 +240,7 @@ export class Situation {
   }
 
   /** The names of the services with a running container whose task the store lacks. It reads every container. */
-  get withUnknownTasks(): ReadonlySet<string> {
+  get servicesWithUnknownTasks(): ReadonlySet<string> {
     if (this.#servicesWithUnknownTasks) return this.#servicesWithUnknownTasks;
     this.#servicesWithUnknownTasks = new Set();
     for (const { power, containers } of this.snapshot.machines)
@@ -251,7 +251,7 @@ export class Situation {
   }
 
   get pausedTasks(): PausedTask[] {
-    this.#paused ??= this.withAilingContainers.flatMap(({ power, containers }) =>
+    this.#paused ??= this.withAbnormalContainers.flatMap(({ power, containers }) =>
       containers.flatMap((container) => {
         const task = power && container.state === 'paused' ? this.tasks.get(container.taskId ?? '') : undefined;
         return task && isRunning(task) ? { task, container } : [];
@@ -261,7 +261,7 @@ export class Situation {
   }
 
   get failingChecks(): FailingCheck[] {
-    this.#failingChecks ??= this.withAilingContainers.flatMap(({ power, containers }) =>
+    this.#failingChecks ??= this.withAbnormalContainers.flatMap(({ power, containers }) =>
       containers.flatMap(({ state, taskId, failedCheck }) => {
         const task = this.tasks.get(taskId ?? '');
         return power && state === 'running' && failedCheck && task && isWanted(task) ? { task, ...failedCheck } : [];

@@ -4,7 +4,13 @@ import type { ExitFigures } from '../../../protocol/finding.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../history/event-ref.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
-import { type Failure, isOfSpec, SHORT_LIFE, STABLE_AFTER, type TaskRecord } from '../history/task-record.ts';
+import {
+  type Failure,
+  hasCurrentSpec,
+  QUICK_FAILURE_WITHIN,
+  STABLE_AFTER,
+  type TaskRecord,
+} from '../history/task-record.ts';
 import { isWanted, type TaskIndex } from './task-index.ts';
 
 export interface SlotFailure {
@@ -30,13 +36,14 @@ export function slotFailures(
   now: Micros,
 ): SlotFailure[] {
   const found: SlotFailure[] = [];
-  for (const slot of history?.troubled ?? []) {
-    const record = tellingFailure(slot);
+  for (const slot of history?.failedSlots ?? []) {
+    const record = mostRelevantFailure(slot);
     const failure = record?.failure;
     if (!record || !failure || (isJob(service) && failure.exitCode === 0)) continue;
     const later = slot.slice(slot.indexOf(record));
     const current = later.map(({ id }) => tasks.get(id)).findLast((task) => task && isWanted(task));
-    const isNewSpec = !isOfSpec(record, history?.specChanged ?? null) && failure.id < (history?.specChanged?.id ?? 0);
+    const isNewSpec =
+      !hasCurrentSpec(record, history?.specChanged ?? null) && failure.id < (history?.specChanged?.id ?? 0);
     if (!current || isNewSpec || later.some(({ stopped }) => stopped?.isRemoved)) continue;
     // A task of an update can be rejected after the rollback has begun.
     if (failure.kind === 'rejected' && (tasks.get(record.id)?.image ?? current.image) !== current.image) continue;
@@ -45,7 +52,8 @@ export function slotFailures(
     if (current.state === 'running' && later.slice(1).some(({ id, running }) => id === current.id && !running))
       continue;
     if (hasPassedRejection(record, current, tasks)) continue;
-    const isRepeating = failure.streak >= (failure.lifetime <= SHORT_LIFE || failure.kind === 'unhealthy' ? 2 : 3);
+    const isRepeating =
+      failure.streak >= (failure.lifetime <= QUICK_FAILURE_WITHIN || failure.kind === 'unhealthy' ? 2 : 3);
     const needed = timeToRecover(failure, isRepeating);
     // Once a replacement has been evicted, a single failure is no longer what keeps the slot empty.
     const hasRecovered = later
@@ -82,7 +90,7 @@ function hasPassedRejection({ slot, failure }: TaskRecord, { state }: TaskView, 
  * Returns the task whose failure best explains the slot. That is the latest, unless it is a rejection in the middle of
  * a crash loop: tasks that land on different nodes can fail in turns.
  */
-function tellingFailure(slot: readonly TaskRecord[]): TaskRecord | undefined {
+function mostRelevantFailure(slot: readonly TaskRecord[]): TaskRecord | undefined {
   const last = slot.findLast(({ failure }) => failure !== null);
   if (last?.failure?.kind !== 'rejected') return last;
   const streak = last.failure.streakSince;
@@ -101,7 +109,7 @@ function timeToRecover({ kind, lifetime }: Failure, isRepeating: boolean): Micro
 }
 
 /** Collects a failed task's exit code, log line and reason for a finding. `task` is its name. */
-export function exitFigures({ id, node, exited, exitReason }: TaskRecord, failure: Failure, task: string): ExitFigures {
+export function exitDetails({ id, node, exited, exitReason }: TaskRecord, failure: Failure, task: string): ExitFigures {
   const { kind, exitCode, streak: count, log } = failure;
   // The leader's report follows the exit and only repeats its code, so it would change the explanation with every
   // restart.
@@ -111,14 +119,14 @@ export function exitFigures({ id, node, exited, exitReason }: TaskRecord, failur
     exitCode !== 0 && (exitReason?.is !== 'out-of-memory' || exitCode === 137 || exitCode === 1) ? exitReason : null;
   const reason =
     kind === 'killed' || kind === 'unhealthy' ? { is: kind } : (known ?? { is: exitCode === 0 ? 'finished' : 'error' });
-  return { task, taskId: id, node, count, exitCode, error, log: tellingLine(log), reason };
+  return { task, taskId: id, node, count, exitCode, error, log: mostRelevantLine(log), reason };
 }
 
 const ERROR_WORDS =
   /\b(error|fatal|emerg|panic|exception|denied|refused|not found|no such|cannot|can't|could not|failed)\b/i;
 
 /** Returns the last log line with an error word, or else the last line. Programs often print advice after an error. */
-export function tellingLine(log: readonly string[]): string {
+export function mostRelevantLine(log: readonly string[]): string {
   const lines = log.map((line) => line.trim()).filter(Boolean);
   return lines.findLast((line) => ERROR_WORDS.test(line)) ?? lines.at(-1) ?? '';
 }

@@ -42,7 +42,7 @@ export class TaskIndex {
   /** The lists that were made of each group, until it changes. */
   readonly #listed = new WeakMap<Set<TaskView>, TaskView[]>();
 
-  follow(rows: readonly TaskView[]): void {
+  update(rows: readonly TaskView[]): void {
     const { removed, added } = changedRows(this.#rows, rows);
     this.#rows = rows;
     for (const { serviceId, nodeId } of [...removed, ...added])
@@ -50,16 +50,17 @@ export class TaskIndex {
         if (group) this.#listed.delete(group);
     for (const task of removed) {
       this.#byId.delete(task.id);
-      leave(this.#byNode, task.nodeId, task);
-      leave(this.#waiting, task.serviceId, task);
-      leave(this.#completing, task.serviceId, task);
+      removeFromGroup(this.#byNode, task.nodeId, task);
+      removeFromGroup(this.#waiting, task.serviceId, task);
+      removeFromGroup(this.#completing, task.serviceId, task);
     }
     for (const task of added) {
       this.#byId.set(task.id, task);
-      if (!hasEnded(task)) enter(this.#byNode, task.nodeId, task);
+      if (!hasEnded(task)) addToGroup(this.#byNode, task.nodeId, task);
       if (isWanted(task) && task.state !== 'running' && task.state !== 'complete')
-        enter(this.#waiting, task.serviceId, task);
-      if (task.state === 'running' && task.desiredState === 'complete') enter(this.#completing, task.serviceId, task);
+        addToGroup(this.#waiting, task.serviceId, task);
+      if (task.state === 'running' && task.desiredState === 'complete')
+        addToGroup(this.#completing, task.serviceId, task);
     }
   }
 
@@ -99,11 +100,11 @@ export class TaskIndex {
   }
 }
 
-function enter(groups: Groups, key: string | null, task: TaskView): void {
+function addToGroup(groups: Groups, key: string | null, task: TaskView): void {
   groups.set(key, (groups.get(key) ?? new Set<TaskView>()).add(task));
 }
 
-function leave(groups: Groups, key: string | null, task: TaskView): void {
+function removeFromGroup(groups: Groups, key: string | null, task: TaskView): void {
   const group = groups.get(key);
   if (group?.delete(task) && group.size === 0) groups.delete(key);
 }

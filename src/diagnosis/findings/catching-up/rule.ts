@@ -1,22 +1,22 @@
 /** A service has enough capacity again, and works off its queues. This rule reports that as a finding. */
 import { latest } from '../../facts/history/event-ref.ts';
-import { recordsOf } from '../../facts/situation/strains.ts';
+import { taskRecordsOf } from '../../facts/situation/overloads.ts';
 import { lossBefore } from '../overloaded/rule.ts';
 import { type Rule, serviceSubject } from '../rule.ts';
 
 export const catchingUp: Rule<'catching-up'> = {
   needs: 'simulator',
   find: (situation, found) =>
-    situation.strains.flatMap((strain) => {
-      const { service, stage, since, loads, queue } = strain;
+    situation.overloads.flatMap((overload) => {
+      const { service, stage, since, loads, queue } = overload;
       if (stage !== 'catching-up') return [];
-      const start = latest(recordsOf(service, situation).map(({ running }) => running));
+      const start = latest(taskRecordsOf(service, situation).map(({ running }) => running));
       const hasNewTasks = start !== null && start.at > since && loads.length > 1;
       return {
         severity: 'progress',
         subject: serviceSubject(service),
         since: { id: 0, at: hasNewTasks ? start.at : since },
-        causes: [lossBefore(strain, situation, found)],
+        causes: [lossBefore(overload, situation, found)],
         figures: { tasks: loads.length, hasNewTasks, ...(queue && { queue: queue.service.name }) },
       };
     }),

@@ -1,8 +1,8 @@
 /** The ranking and display of the finding that a service works off its backlog. ../traits.ts explains each field. */
 import { failsRegardlessOfLoad, judgesRecap } from '../relations.ts';
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = {
+export const traits: TraitOverrides = {
   outranksStory: judgesRecap,
-  yields: failsRegardlessOfLoad,
+  defersToOther: failsRegardlessOfLoad,
 };

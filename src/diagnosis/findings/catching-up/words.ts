@@ -1,8 +1,8 @@
 /** The user-facing text for the finding that a service works off its backlog. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'catching-up'> = ({
+export const words: FindingTextBuilder<'catching-up'> = ({
   subject: { name: service },
   figures: { tasks, queue, hasNewTasks },
 }) => ({

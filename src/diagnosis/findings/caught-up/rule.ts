@@ -3,8 +3,8 @@ import { type Rule, serviceSubject } from '../rule.ts';
 
 export const caughtUp: Rule<'caught-up'> = {
   needs: 'simulator',
-  find: ({ strains }) =>
-    strains
+  find: ({ overloads }) =>
+    overloads
       .filter(({ stage }) => stage === 'caught-up')
       .map(({ service, since, loads, queue }) => ({
         severity: 'note',

@@ -1,5 +1,9 @@
 /** The ranking and display of the finding that a service has cleared its backlog. See ../traits.ts. */
 import { failsRegardlessOfLoad } from '../relations.ts';
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { harm: 'requested', told: 'for-recap', yields: failsRegardlessOfLoad };
+export const traits: TraitOverrides = {
+  harm: 'requested',
+  captionRole: 'for-recap',
+  defersToOther: failsRegardlessOfLoad,
+};

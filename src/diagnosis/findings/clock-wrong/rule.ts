@@ -2,7 +2,7 @@
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { latest } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { type Entry, type Found, machineSubject, type Rule } from '../rule.ts';
+import { type FindingEntry, type FindingSet, machineSubject, type Rule } from '../rule.ts';
 
 /** The leader waits for three heartbeats, whose periods vary. From this ratio of two clocks, one can come too late. */
 const SILENCES_FROM = 2.5;
@@ -39,7 +39,7 @@ export const clockWrong: Rule<'clock-wrong'> = {
 };
 
 /** Returns the wrong clock, its own or the leader's, by which a node's heartbeats come too late. */
-export function silencingClock(name: string, situation: Situation, found: Found): Entry | undefined {
+export function silencingClock(name: string, situation: Situation, found: FindingSet): FindingEntry | undefined {
   const machine = situation.machineNamed(name);
   if (!isTooSlow(machine, situation)) return undefined;
   return [machine, leaderOf(situation)]

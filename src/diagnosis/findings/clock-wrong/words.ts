@@ -1,8 +1,11 @@
 /** The user-facing text for the finding that a node's clock is wrong. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'clock-wrong'> = ({ subject: { name: node }, figures: { rate, aheadSeconds, silences } }) => {
+export const words: FindingTextBuilder<'clock-wrong'> = ({
+  subject: { name: node },
+  figures: { rate, aheadSeconds, silences },
+}) => {
   const seconds = String(Math.round(Math.abs(aheadSeconds)));
   const percent = String(Math.round(rate * 100));
   const time =

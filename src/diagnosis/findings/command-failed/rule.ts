@@ -1,5 +1,5 @@
 /** The latest command failed, and only its error or exit status is known. This rule reports that as a finding. */
-import { gistOf } from '../command-refused/refusals.ts';
+import { shortErrorOf } from '../command-refused/refusals.ts';
 import { lastFailure } from '../last-failure.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
@@ -10,7 +10,7 @@ export const commandFailed: Rule<'command-failed'> = {
     const machine = failed && situation.machineNamed(failed.host);
     if (!machine || found.withCode('command-refused').length > 0) return [];
     const { command, message, exit = null, at } = failed;
-    const figures = { command, message: gistOf(message), exit };
+    const figures = { command, message: shortErrorOf(message), exit };
     return [{ severity: 'note', subject: machineSubject(machine), since: { id: 0, at }, figures }];
   },
 };

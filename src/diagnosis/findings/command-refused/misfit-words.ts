@@ -1,10 +1,10 @@
 /** Explains a usage error (a `Misfit`) in a command or a stack file: names the wrong word, and shows the right form. */
 import { t } from '@lingui/core/macro';
 import type { Misfit } from '../../../protocol/command-report.ts';
-import type { FindingWords } from '../../words/findings/words.ts';
+import type { FindingText } from '../../words/findings/words.ts';
 import { code, quoted } from '../../words/wording.ts';
 
-export function misfitWords(command: string, misfit: Misfit & { message: string }): FindingWords {
+export function usageErrorText(command: string, misfit: Misfit & { message: string }): FindingText {
   const word = misfit.word.replaceAll('`', "'");
   const help = command ? `${command} --help` : 'help';
   return {

@@ -11,9 +11,9 @@ import {
   dotEnvRemedy,
   startOrderRemedy,
 } from '../../words/findings/refusal-words.ts';
-import { DEMOTE, leave, type Remedy, run } from '../../words/findings/remedy.ts';
+import { DEMOTE, leaveSwarm, type Remedy, runCommand } from '../../words/findings/remedy.ts';
 import type { Explanation } from '../../words/findings/words.ts';
-import { listOf } from '../../words/wording.ts';
+import { shortList } from '../../words/wording.ts';
 import { explainInput } from './input-words.ts';
 import { counterpartOf } from './misplaced-options.ts';
 
@@ -27,7 +27,7 @@ const explain = (cause: string, remedy: Remedy, command?: string, host?: string)
 const JOIN_TOKEN = 'docker swarm join-token worker';
 
 const joinRemedy = (node: string): Remedy => [
-  run(JOIN_TOKEN),
+  runCommand(JOIN_TOKEN),
   t`On a manager, that prints the whole command for ${node}, with the address that it has to reach.`,
 ];
 
@@ -75,44 +75,47 @@ export function explainRefusal(
   }: FindingFigures['command-refused'],
   node: string,
 ): Explanation {
-  const name = listOf(names);
+  const name = shortList(names);
   const orSimilar = (cause: string): string => (similar ? t`${name} was not found: did you mean ${similar}?` : cause);
-  const ofNode = (cause: string, remedy?: Remedy): Explanation => explain(cause, remedy, 'docker info', node);
+  const explainOnNode = (cause: string, remedy?: Remedy): Explanation => explain(cause, remedy, 'docker info', node);
   switch (reason) {
     case 'worker':
-      return ofNode(
+      return explainOnNode(
         t`${node} is a worker, and only managers can show or change the swarm.`,
         t`Run the command on a manager of its swarm, if one is left.`,
       );
     case 'no-swarm':
     case 'no-manager-here':
       if (!manager)
-        return ofNode(
+        return explainOnNode(
           t`${node} is not in a swarm yet: \`docker swarm init\` starts one.`,
-          run('docker swarm init', { host: node }),
+          runCommand('docker swarm init', { host: node }),
         );
-      return ofNode(
+      return explainOnNode(
         t`${node} is not in a swarm, so run the command on a manager, such as ${manager}.`,
         isOnLaptop
           ? t`\`eval $(docker-machine env ${manager})\` sends this terminal's commands there.`
           : joinRemedy(node),
       );
     case 'nothing-to-leave':
-      return ofNode(t`${node} is not in a swarm, so there is nothing to leave.`);
+      return explainOnNode(t`${node} is not in a swarm, so there is nothing to leave.`);
     case 'in-swarm':
-      return ofNode(t`A node belongs to one swarm at a time, and ${node} had already entered one.`, [
+      return explainOnNode(t`A node belongs to one swarm at a time, and ${node} had already entered one.`, [
         t`To start or join another swarm, run \`docker swarm leave\` first. A manager needs \`--force\` for that, and leaving deletes its copy of the swarm's state.`,
         command === 'docker swarm init' &&
           !hasAutolock &&
           t`To recover from a lost quorum and keep the services, add \`--force-new-cluster\` on a manager instead.`,
       ]);
     case 'joining':
-      return ofNode(
+      return explainOnNode(
         t`${node} is still trying to join a swarm, and has not reached it.`,
-        leave(node, false, 'giving-up'),
+        leaveSwarm(node, false, 'giving-up'),
       );
     case 'locked':
-      return ofNode(t`${node} is locked until \`docker swarm unlock\` gets the key.`, outageRemedy(node, 'locked'));
+      return explainOnNode(
+        t`${node} is locked until \`docker swarm unlock\` gets the key.`,
+        outageRemedy(node, 'locked'),
+      );
     case 'bad-token':
       return explain(
         t`A node needs one of the swarm's two current join tokens, complete and unchanged.`,
@@ -142,7 +145,7 @@ export function explainRefusal(
       return explain(
         t`The routing mesh needs an ingress network: \`docker network create -d overlay --ingress ingress\`.`,
         [
-          run('docker network create -d overlay --ingress ingress'),
+          runCommand('docker network create -d overlay --ingress ingress'),
           t`A port with \`mode=host\` needs no such network.`,
         ],
         'docker network ls',
@@ -155,17 +158,17 @@ export function explainRefusal(
       );
     case 'no-leader':
       if (command === 'docker swarm join')
-        return ofNode(
+        return explainOnNode(
           t`The manager that ${node} asked knew of no leader.`,
           t`Repeat the command once the swarm has a leader.`,
         );
-      return ofNode(t`${node} knew of no leader, and electing one takes more than half of the managers.`, {
+      return explainOnNode(t`${node} knew of no leader, and electing one takes more than half of the managers.`, {
         is: 'await-election',
       });
     case 'timed-out':
     case 'lost-leadership':
       if (onlyReads(command))
-        return ofNode(
+        return explainOnNode(
           t`${node} got no answer from a leader in time.`,
           t`Repeat the command once the swarm has a leader.`,
         );
@@ -174,12 +177,12 @@ export function explainRefusal(
         t`Once the swarm has a leader, check the result before you repeat the command.`,
       );
     case 'manager-stopped':
-      return ofNode(
+      return explainOnNode(
         t`The manager on ${node} stopped while the command was waiting for its answer.`,
         t`Check the result on a manager before you repeat the command.`,
       );
     case 'out-of-contact':
-      return ofNode(t`${node} is out of contact with the leader.`, t`Run the command on another manager.`);
+      return explainOnNode(t`${node} is out of contact with the leader.`, t`Run the command on another manager.`);
     case 'out-of-sequence':
       return explain(t`Something else changed the object at the same time.`, t`Run the command again.`, '');
     case 'service-name':
@@ -245,7 +248,7 @@ export function explainRefusal(
     case 'external-network':
       return explain(
         t`The stack file declares ${name} as external, so Docker expects it to exist and does not create it.`,
-        [run(`docker network create -d overlay ${name}`), t`Then deploy again.`],
+        [runCommand(`docker network create -d overlay ${name}`), t`Then deploy again.`],
         'docker network ls',
       );
     case 'network-going':
@@ -399,7 +402,7 @@ export function explainRefusal(
     case 'not-demoted':
       return explain(t`Only a worker can be removed, so demote the manager first.`, [
         t`Check that the other managers are enough for a quorum.`,
-        run(DEMOTE, { node: names.join(' '), when: 'advice-followed' }),
+        runCommand(DEMOTE, { node: names.join(' '), when: 'advice-followed' }),
       ]);
     case 'last-manager':
       return explain(
@@ -421,8 +424,8 @@ export function explainRefusal(
       return explain(t`A manager that leaves still counts towards the quorum, so demote it first.`, [
         reason === 'needed-manager-leaves' &&
           t`First bring back the missing managers, or demote those that are gone for good.`,
-        run(DEMOTE, { node, when: reason === 'manager-leaves' ? undefined : 'advice-followed' }),
-        leave(node, false, 'advice-followed'),
+        runCommand(DEMOTE, { node, when: reason === 'manager-leaves' ? undefined : 'advice-followed' }),
+        leaveSwarm(node, false, 'advice-followed'),
       ]);
     case 'cut-off-manager-leaves':
       return explain(
@@ -431,7 +434,7 @@ export function explainRefusal(
       );
     case 'removed-manager-leaves':
       return explain(t`It still believes that it is a manager, although the swarm does not list it.`, [
-        leave(node, true),
+        leaveSwarm(node, true),
         t`After that it can join again.`,
       ]);
     case 'mode-change':

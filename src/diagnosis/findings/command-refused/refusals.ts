@@ -114,7 +114,7 @@ function reasonOf({ is, form, isSimilar }: Misfit): Refusal {
 }
 
 /** Returns an error on one line, without its usage text and the prefixes of those who passed it on. */
-export const gistOf = (message: string): string =>
+export const shortErrorOf = (message: string): string =>
   message
     .replace(/\n+(Usage:|See '|Run ').*/s, '')
     .replace(/^.*(Error response from daemon: |desc = |" flag: )/, '')

@@ -5,8 +5,8 @@ import { isLaptop } from '../../../protocol/start.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { lastFailure } from '../last-failure.ts';
-import { CLUSTER, type Found, machineSubject, type Rule } from '../rule.ts';
-import { gistOf, refusalOf } from './refusals.ts';
+import { CLUSTER_SUBJECT, type FindingSet, machineSubject, type Rule } from '../rule.ts';
+import { refusalOf, shortErrorOf } from './refusals.ts';
 import { similarName } from './similar-name.ts';
 
 /** A shorter name may be the beginning of an ID by chance. */
@@ -21,8 +21,8 @@ const ABOUT_MANAGERS: readonly Refusal[] = [
 ];
 
 /** Returns true if the host is in another swarm than the one that the snapshot shows. */
-export const isInOtherSwarm = ({ nodeId }: MachineView, situation: Situation, found: Found): boolean =>
-  nodeId !== null && !situation.nodeWithId(nodeId) && found.get(CLUSTER.id, 'several-swarms') !== undefined;
+export const isInOtherSwarm = ({ nodeId }: MachineView, situation: Situation, found: FindingSet): boolean =>
+  nodeId !== null && !situation.nodeWithId(nodeId) && found.get(CLUSTER_SUBJECT.id, 'several-swarms') !== undefined;
 
 export const commandRefused: Rule<'command-refused'> = {
   needs: 'simulator',
@@ -34,25 +34,25 @@ export const commandRefused: Rule<'command-refused'> = {
     const machine = situation.machineNamed(host);
     const refusal = refusalOf(command, failed);
     if (!machine || !refusal) return [];
-    const isElsewhere = isInOtherSwarm(machine, situation, found);
+    const isOtherSwarm = isInOtherSwarm(machine, situation, found);
     const reason = currentReason(refusal.reason, machine, situation);
-    if (!reason || (isElsewhere && ABOUT_MANAGERS.includes(reason))) return [];
+    if (!reason || (isOtherSwarm && ABOUT_MANAGERS.includes(reason))) return [];
     // A host that has joined again has two entries, which only their IDs tell apart.
     const hostOf = (id: string): string | undefined => {
       const entries = snapshot.nodes.filter((node) => node.machine === situation.nodeWithId(id)?.machine);
       return entries.length === 1 ? entries[0]?.machine : undefined;
     };
     const spelled = (name: string): string | undefined =>
-      reason === 'service-name' && !isElsewhere
+      reason === 'service-name' && !isOtherSwarm
         ? snapshot.services.find((one) => one.name.toLowerCase() === name.toLowerCase())?.name
         : undefined;
     const names = refusal.names.map(
       (name) => spelled(name) ?? hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
     );
-    const isService = !isElsewhere && snapshot.services.some(({ name }) => name === names[0]);
+    const isService = !isOtherSwarm && snapshot.services.some(({ name }) => name === names[0]);
     const isOfStack = reason === 'no-stack' || reason === 'empty-stack';
     const isStack = snapshot.services.some(({ stack }) => stack === names[0]);
-    const similar = !isElsewhere && similarName(reason, names[0] ?? '', machine, snapshot);
+    const similar = !isOtherSwarm && similarName(reason, names[0] ?? '', machine, snapshot);
     const manager = reason === 'no-swarm' && anyManager(situation);
     return [
       {
@@ -65,8 +65,8 @@ export const commandRefused: Rule<'command-refused'> = {
           names,
           user: userOf(reason, refusal.user, names[0] ?? '', situation),
           ...(snapshot.cluster?.settings.autoLock && { hasAutolock: true }),
-          ...(isElsewhere && { isElsewhere }),
-          ...(refusal.misfit && { misfit: { ...refusal.misfit, message: gistOf(failed.message) } }),
+          ...(isOtherSwarm && { isElsewhere: isOtherSwarm }),
+          ...(refusal.misfit && { misfit: { ...refusal.misfit, message: shortErrorOf(failed.message) } }),
           ...(similar && { similar }),
           ...(isService && isOfStack && !isStack && { isService }),
           ...(failed.hadNoEffect && { noEffect: failed.message }),
@@ -103,30 +103,30 @@ function currentReason(
   { reach, hasLeader, nodeWithId }: Situation,
 ): Refusal | null {
   const { swarm, role, raft } = machine;
-  const standing = swarm === 'locked' ? 'locked' : swarm === 'inactive' ? 'no-swarm' : role === 'worker' && 'worker';
-  const isApart = hasLeader && !reach.group.includes(machine);
+  const membership = swarm === 'locked' ? 'locked' : swarm === 'inactive' ? 'no-swarm' : role === 'worker' && 'worker';
+  const isOutsideMajority = hasLeader && !reach.group.includes(machine);
   switch (reason) {
     case 'no-manager-here':
-      return standing || null;
+      return membership || null;
     case 'nothing-to-leave':
-      return standing === 'no-swarm' ? reason : null;
+      return membership === 'no-swarm' ? reason : null;
     case 'worker':
     case 'no-swarm':
     case 'locked':
-      return standing === reason ? reason : null;
+      return membership === reason ? reason : null;
     case 'in-swarm':
-      if (standing === 'no-swarm') return null;
+      if (membership === 'no-swarm') return null;
       return swarm === 'pending' && !role ? 'joining' : reason;
     case 'no-leader':
       // A host outside the swarm has this answer from the manager that it tried to join.
-      if (standing === 'no-swarm') return reason;
-      if (isApart || (hasLeader && raft && !raft.leader)) return 'out-of-contact';
+      if (membership === 'no-swarm') return reason;
+      if (isOutsideMajority || (hasLeader && raft && !raft.leader)) return 'out-of-contact';
       return raft?.leader && hasLeader ? null : reason;
     case 'timed-out':
-      return isApart ? 'out-of-contact' : reason;
+      return isOutsideMajority ? 'out-of-contact' : reason;
     case 'manager-leaves': {
       if (hasLeader && !nodeWithId(machine.nodeId ?? '') && !machine.isLeader) return 'removed-manager-leaves';
-      if (isApart) return 'cut-off-manager-leaves';
+      if (isOutsideMajority) return 'cut-off-manager-leaves';
       const isNeeded = reach.group.length - 1 <= (reach.total - 1) / 2;
       return isNeeded ? 'needed-manager-leaves' : reason;
     }

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that Docker has refused a command. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { told: 'as-answer' };
+export const traits: TraitOverrides = { captionRole: 'as-answer' };

@@ -3,9 +3,9 @@ import { t } from '@lingui/core/macro';
 import { onlyReads } from '../../../protocol/command-report.ts';
 import type { FindingFigures, Refusal } from '../../../protocol/finding.ts';
 import { failedText } from '../../words/findings/refusal-words.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 import { quoted } from '../../words/wording.ts';
-import { misfitWords } from './misfit-words.ts';
+import { usageErrorText } from './misfit-words.ts';
 import { explainRefusal } from './refusal-words.ts';
 
 /** The swarm that got the command lacks an object, which the one on the page may have. */
@@ -20,12 +20,12 @@ const MISSING_FROM_SWARM: ReadonlySet<Refusal> = new Set([
   'no-config',
 ]);
 
-export const words: Words<'command-refused'> = ({ subject: { name: node }, figures }) => {
+export const words: FindingTextBuilder<'command-refused'> = ({ subject: { name: node }, figures }) => {
   const { command } = figures;
   const isOtherSwarm = figures.isElsewhere && MISSING_FROM_SWARM.has(figures.reason);
   return {
     symptom: symptomOf(figures, node),
-    ...(figures.misfit ? misfitWords(command, figures.misfit) : explainRefusal(figures, node)),
+    ...(figures.misfit ? usageErrorText(command, figures.misfit) : explainRefusal(figures, node)),
     ...(isOtherSwarm && {
       cause: t`${node} is in a separate swarm, which the page does not show.`,
       remedy: t`To reach the swarm on the page, run the command on one of its managers.`,

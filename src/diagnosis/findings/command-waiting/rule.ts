@@ -6,9 +6,9 @@ import type { MachineView, ServiceView, TaskView } from '../../../protocol/snaps
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
 import { isInOtherSwarm } from '../command-refused/rule.ts';
-import { type Entry, type Found, machineSubject, type Rule } from '../rule.ts';
+import { type FindingEntry, type FindingSet, machineSubject, type Rule } from '../rule.ts';
 
-type Blocked = { obstacle: Obstacle; cause: Entry | undefined } | null;
+type Blocked = { obstacle: Obstacle; cause: FindingEntry | undefined } | null;
 
 export const commandWaiting: Rule<'command-waiting'> = {
   needs: 'simulator',
@@ -31,7 +31,7 @@ export const commandWaiting: Rule<'command-waiting'> = {
     }),
 };
 
-function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation, found: Found): Blocked {
+function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation, found: FindingSet): Blocked {
   const { hasLeader, reach, snapshot } = situation;
   const isInMajority = reach.group.includes(machine);
   const reachesLeader = hasLeader && isInMajority;
@@ -43,7 +43,7 @@ function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation
     // The winner of the election is about to take over.
     if (isInMajority && electedManager(reach)) return null;
     const is = !reach.hasQuorum ? 'quorum' : isInMajority ? 'election' : 'cut-off';
-    return reachesLeader ? null : { obstacle: { is }, cause: found.standstill };
+    return reachesLeader ? null : { obstacle: { is }, cause: found.leaderOutage };
   }
   const service =
     snapshot.services.find((one) => one.name === wait.service) ??
@@ -53,18 +53,18 @@ function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation
 }
 
 /** The leader asks every node that has a task in the store, including tasks that have ended. */
-function missingLogs({ id, name: service }: ServiceView, situation: Situation, found: Found): Blocked {
+function missingLogs({ id, name: service }: ServiceView, situation: Situation, found: FindingSet): Blocked {
   for (const absent of situation.absent) {
     const cause = found.get(absent.id, 'node-down', 'node-silent');
     const hasLogs = situation.history.services
-      .on(absent.id)
+      .tasksOn(absent.id)
       .some((task) => task.serviceId === id && task.running && situation.tasks.get(task.id));
     if (cause && hasLogs) return { obstacle: { is: 'logs', service, node: cause.subject.name }, cause };
   }
   return null;
 }
 
-function missingTasks({ id, name: service }: ServiceView, { absent, tasks }: Situation, found: Found): Blocked {
+function missingTasks({ id, name: service }: ServiceView, { absent, tasks }: Situation, found: FindingSet): Blocked {
   const stuck = found.obstacleOf(id);
   if (stuck?.severity === 'problem') return { obstacle: { is: 'tasks', service }, cause: stuck };
   // A replacement waits until its predecessor is reported to have stopped.

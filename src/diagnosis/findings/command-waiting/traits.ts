@@ -1,8 +1,9 @@
 /** The ranking and display of the finding that the user's command is blocked. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = {
-  isFleeting: true,
+export const traits: TraitOverrides = {
+  isTransient: true,
   // A command that waits for failing tasks is listed under their problem.
-  told: ({ figures }) => ('obstacle' in figures && figures.obstacle.is === 'tasks' ? 'by-recap' : 'beside-story'),
+  captionRole: ({ figures }) =>
+    'obstacle' in figures && figures.obstacle.is === 'tasks' ? 'by-recap' : 'beside-story',
 };

@@ -1,9 +1,12 @@
 /** The user-facing text for the finding that the user's command is blocked. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { servicePs } from '../../words/findings/service-words.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'command-waiting'> = ({ subject: { name: host }, figures: { command, obstacle } }) => {
+export const words: FindingTextBuilder<'command-waiting'> = ({
+  subject: { name: host },
+  figures: { command, obstacle },
+}) => {
   if (!('service' in obstacle))
     return {
       // Outside an election, the host itself may still act as the leader.

@@ -3,8 +3,8 @@ import { machineSubject, type Rule } from '../rule.ts';
 
 export const containerUnmanaged: Rule<'container-unmanaged'> = {
   needs: 'simulator',
-  find: ({ withAilingContainers }) =>
-    withAilingContainers.flatMap((machine) =>
+  find: ({ withAbnormalContainers }) =>
+    withAbnormalContainers.flatMap((machine) =>
       machine.containers.flatMap(({ id, name, state, isRerun, startedAt }) => {
         if (!machine.power || !isRerun || state !== 'running' || startedAt === null) return [];
         return {

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a task's container was restarted by hand. See ../traits.ts. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { told: 'for-recap' };
+export const traits: TraitOverrides = { captionRole: 'for-recap' };

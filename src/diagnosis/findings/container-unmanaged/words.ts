@@ -1,10 +1,13 @@
 /** The user-facing text for the finding that a task's container was restarted by hand. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { shortContainerName, shortId } from '../../words/docker-terms.ts';
-import { run } from '../../words/findings/remedy.ts';
-import type { Words } from '../../words/findings/words.ts';
+import { runCommand } from '../../words/findings/remedy.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'container-unmanaged'> = ({ subject: { name: node }, figures: { container, name } }) => {
+export const words: FindingTextBuilder<'container-unmanaged'> = ({
+  subject: { name: node },
+  figures: { container, name },
+}) => {
   const task = shortContainerName(name);
   return {
     symptom: t`The old container of ${task} still runs on ${node}, restarted by hand.`,
@@ -12,6 +15,6 @@ export const words: Words<'container-unmanaged'> = ({ subject: { name: node }, f
     details: t`To restart a service, use \`docker service update --force\`.`,
     command: 'docker ps',
     host: node,
-    remedy: run(`docker rm -f ${shortId(container)}`, { host: node }),
+    remedy: runCommand(`docker rm -f ${shortId(container)}`, { host: node }),
   };
 };

@@ -3,8 +3,14 @@
  * slot's loop is one finding, from its first exit until a task stays up.
  */
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { exitFigures, isJob } from '../../facts/situation/slot-failures.ts';
-import { exitCauses, lackedBy, regainedBy, stillFailingFor, unreachedBy } from '../exit-causes.ts';
+import { exitDetails, isJob } from '../../facts/situation/slot-failures.ts';
+import {
+  exitCauses,
+  missingDependencyOf,
+  regainedServicesOf,
+  stillFailingHostOf,
+  unreachedHostOf,
+} from '../exit-causes.ts';
 import { serviceRule } from '../rule.ts';
 
 export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, found) => {
@@ -15,7 +21,7 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
   if (!loop) return null;
   const { record, failure, current } = loop;
   const slots = loops.filter((one) => one.failure.exitCode === failure.exitCode).length;
-  const nearly = [...(situation.historyOf(service)?.troubled ?? [])].filter((slot) => {
+  const almostLooping = [...(situation.historyOf(service)?.failedSlots ?? [])].filter((slot) => {
     const last = slot.findLast((task) => task.failure)?.failure;
     const isLooping = loops.some((one) => one.record.slot === slot);
     return (
@@ -32,14 +38,14 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
     event: failure.id,
     causes: exitCauses(service, failure, situation, found),
     figures: {
-      ...exitFigures(record, failure, nameOf(current)),
+      ...exitDetails(record, failure, nameOf(current)),
       slots,
       ...(loops.length > slots && !isJob(service) && { others: loops.length - slots }),
-      ...(nearly > 0 && !isJob(service) && { nearly }),
-      ...(situation.runs(current) && regainedBy(service, failure.at, situation)),
-      ...lackedBy(service, situation),
-      ...stillFailingFor(service, situation),
-      ...unreachedBy(service, failure.at, situation),
+      ...(almostLooping > 0 && !isJob(service) && { nearly: almostLooping }),
+      ...(situation.runs(current) && regainedServicesOf(service, failure.at, situation)),
+      ...missingDependencyOf(service, situation),
+      ...stillFailingHostOf(service, situation),
+      ...unreachedHostOf(service, failure.at, situation),
       ...(isJob(service) && { isJob: true }),
       ...(service.mode === 'global' && { isGlobal: true }),
     },

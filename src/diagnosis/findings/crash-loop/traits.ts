@@ -1,8 +1,8 @@
 /** The ranking and display of the finding that a service's tasks keep exiting. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = {
-  isDated: true,
+export const traits: TraitOverrides = {
+  hasExactStart: true,
   harm: 'tasks',
   outage: 'tasks',
   failure: 'repeating',

@@ -2,11 +2,11 @@
 import { t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { exitExplanation } from '../../words/findings/task-words.ts';
-import type { Explanation, Words } from '../../words/findings/words.ts';
+import type { Explanation, FindingTextBuilder } from '../../words/findings/words.ts';
 import { taskName } from '../../words/names.ts';
-import { listOf } from '../../words/wording.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'crash-loop'> = ({ subject: { name: service }, figures }) => {
+export const words: FindingTextBuilder<'crash-loop'> = ({ subject: { name: service }, figures }) => {
   const { exitCode, slots, isJob, reason } = figures;
   const task = taskName(figures.task, figures.node);
   return {
@@ -17,14 +17,14 @@ export const words: Words<'crash-loop'> = ({ subject: { name: service }, figures
           ? t`Tasks of ${service} keep exiting with code ${exitCode}.`
           : t`${task} keeps exiting with code ${exitCode}.`,
     ...exitExplanation(figures),
-    ...(reason.is === 'error' && { command: `docker service logs ${service}`, ...dependency(figures) }),
+    ...(reason.is === 'error' && { command: `docker service logs ${service}`, ...dependencyAdvice(figures) }),
   };
 };
 
 /** Adds advice about a dependency. A failed request need not be the reason for the exit, so the log stays too. */
-function dependency(figures: FindingFigures['crash-loop']): Partial<Explanation> {
+function dependencyAdvice(figures: FindingFigures['crash-loop']): Partial<Explanation> {
   const { unreached, isReached, regained = [], lacks, stillFailing } = figures;
-  const target = (!isReached && unreached) || lacks || stillFailing || listOf(regained) || unreached;
+  const target = (!isReached && unreached) || lacks || stillFailing || shortList(regained) || unreached;
   if (!target) return {};
   return {
     details: target === unreached && t`Its request to ${target} had just failed.`,

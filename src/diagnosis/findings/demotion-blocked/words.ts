@@ -1,10 +1,13 @@
 /** The user-facing text for the finding that a manager cannot be demoted yet. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
-import { listOf } from '../../words/wording.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'demotion-blocked'> = ({ subject: { name: node }, figures: { unreachable } }) => {
-  const others = listOf(unreachable);
+export const words: FindingTextBuilder<'demotion-blocked'> = ({
+  subject: { name: node },
+  figures: { unreachable },
+}) => {
+  const others = shortList(unreachable);
   const symptom = t`The demotion of ${node} has not taken effect.`;
   if (unreachable.length === 0)
     return {

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a host's disk is full. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { isDated: true, aspect: 'hardware' };
+export const traits: TraitOverrides = { hasExactStart: true, category: 'hardware' };

@@ -1,8 +1,8 @@
 /** The user-facing text for the finding that a host's disk is full. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'disk-full'> = ({ subject: { name: node }, figures: { isManager } }) => ({
+export const words: FindingTextBuilder<'disk-full'> = ({ subject: { name: node }, figures: { isManager } }) => ({
   symptom: t`The disk of ${node} is full.`,
   cause: isManager
     ? t`A manager stops when it cannot write its Raft log, and no container can be created.`

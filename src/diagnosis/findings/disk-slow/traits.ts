@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a manager's disk is slow. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { aspect: 'hardware' };
+export const traits: TraitOverrides = { category: 'hardware' };

@@ -1,8 +1,8 @@
 /** The user-facing text for the finding that a manager's disk is slow. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'disk-slow'> = ({ subject: { name: node }, figures }) => {
+export const words: FindingTextBuilder<'disk-slow'> = ({ subject: { name: node }, figures }) => {
   const syncMs = String(figures.syncMs);
   return {
     symptom: t`The disk of ${node} takes ${syncMs} ms for each write.`,

@@ -1,11 +1,11 @@
 /** The user-facing text for the finding that a stack has not read `.env`. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { dotEnvRemedy } from '../../words/findings/refusal-words.ts';
-import type { Words } from '../../words/findings/words.ts';
-import { listOf } from '../../words/wording.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'env-not-read'> = ({ subject: { name: service }, figures }) => {
-  const variables = listOf(figures.variables);
+export const words: FindingTextBuilder<'env-not-read'> = ({ subject: { name: service }, figures }) => {
+  const variables = shortList(figures.variables);
   return {
     symptom: t`\`docker stack deploy\` did not read .env to fill in ${variables} for ${service}.`,
     cause: t`Unlike \`docker compose\`, it uses only exported variables.`,

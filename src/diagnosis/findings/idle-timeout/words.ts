@@ -1,9 +1,9 @@
 /** The user-facing text for the finding that an idle connection was dropped. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import { explanationOf, type Words } from '../../words/findings/words.ts';
+import { explanationOf, type FindingTextBuilder } from '../../words/findings/words.ts';
 import { idleRemedy } from '../../words/network-remedies.ts';
 
-export const words: Words<'idle-timeout'> = ({
+export const words: FindingTextBuilder<'idle-timeout'> = ({
   subject: { name: service },
   figures: { target, idleSeconds: seconds },
 }) => ({

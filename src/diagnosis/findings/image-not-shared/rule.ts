@@ -1,6 +1,6 @@
 /** One node has an image that the others cannot pull. This happens when it was built there and never pushed. */
 import { earliest } from '../../facts/history/event-ref.ts';
-import { isOfSpec, type TaskRecord } from '../../facts/history/task-record.ts';
+import { hasCurrentSpec, type TaskRecord } from '../../facts/history/task-record.ts';
 import { serviceRule } from '../rule.ts';
 
 const lackedImage = ({ failure, pullRefusal }: TaskRecord): boolean =>
@@ -8,10 +8,10 @@ const lackedImage = ({ failure, pullRefusal }: TaskRecord): boolean =>
 
 export const imageNotShared = serviceRule<'image-not-shared'>('simulator', (service, situation) => {
   const history = situation.historyOf(service);
-  if (!history || history.troubled.size === 0 || service.running === 0) return null;
+  if (!history || history.failedSlots.size === 0 || service.running === 0) return null;
   const ofSpec = (slots: Iterable<TaskRecord[]>): TaskRecord[] =>
-    [...slots].flat().filter((task) => isOfSpec(task, history.specChanged));
-  const rejected = ofSpec(history.troubled).filter(lackedImage);
+    [...slots].flat().filter((task) => hasCurrentSpec(task, history.specChanged));
+  const rejected = ofSpec(history.failedSlots).filter(lackedImage);
   if (rejected.length === 0) return null;
   const started = ofSpec(history.slots.values()).filter(({ running }) => running);
   const holder = started.find(({ exited, stopped }) => !exited && !stopped)?.node;

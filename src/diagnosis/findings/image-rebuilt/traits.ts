@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that tasks run an outdated build. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { told: 'at-once' };
+export const traits: TraitOverrides = { captionRole: 'at-once' };

@@ -8,13 +8,13 @@ import { nameOf } from '../../../protocol/task-slot.ts';
 import { type EventRef, latest } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
-import { openTasks } from '../left-slots.ts';
 import { serviceRule } from '../rule.ts';
+import { unfinishedTasks } from '../unrestarted-slots.ts';
 
 /** Docker's total for a global job leaves out a task that has completed on a node that was drained meanwhile. */
 export function totalOf(job: ServiceView, situation: Situation): number {
   const { mode, desired, completed = 0 } = job;
-  return mode === 'global-job' ? Math.max(desired, completed + openTasks(job, situation).length) : desired;
+  return mode === 'global-job' ? Math.max(desired, completed + unfinishedTasks(job, situation).length) : desired;
 }
 
 export const jobRunning = serviceRule<'job-running'>('api', (service, situation, found) => {
@@ -23,7 +23,7 @@ export const jobRunning = serviceRule<'job-running'>('api', (service, situation,
   const total = totalOf(service, situation);
   if (completed >= total) return null;
   const since = situation.historyOf(service)?.changed;
-  const open = openTasks(service, situation);
+  const open = unfinishedTasks(service, situation);
   if (left > 0 && open.length === 0) return null;
   const isUp = ({ nodeId }: TaskView): boolean => (situation.nodeWithId(nodeId ?? '')?.state ?? 'down') !== 'down';
   const running = open.filter((task) => situation.runs(task) && (isUp(task) || situation.hasContainer(task))).length;

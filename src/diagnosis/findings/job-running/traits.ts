@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a job is unfinished. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { harm: 'tasks' };
+export const traits: TraitOverrides = { harm: 'tasks' };

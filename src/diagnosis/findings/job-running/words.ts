@@ -2,9 +2,12 @@
 import { t } from '@lingui/core/macro';
 import { forceUpdate } from '../../words/findings/remedy.ts';
 import { waitText } from '../../words/findings/service-words.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'job-running'> = ({ subject: { name: service }, figures: { completed, total, awaits } }) => {
+export const words: FindingTextBuilder<'job-running'> = ({
+  subject: { name: service },
+  figures: { completed, total, awaits },
+}) => {
   if (!awaits)
     return {
       symptom: t`The job ${service} has completed ${completed} of ${total} tasks.`,

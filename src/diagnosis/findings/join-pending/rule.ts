@@ -7,7 +7,7 @@ import type { MachineView } from '../../../protocol/snapshot.ts';
 import { ownersOf } from '../../facts/address-owners.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { type Entry, type Found, machineSubject, type Rule } from '../rule.ts';
+import { type FindingEntry, type FindingSet, machineSubject, type Rule } from '../rule.ts';
 
 /** The command gives up waiting after this time. */
 const JOINS_WITHIN = 20 * SECOND;
@@ -47,8 +47,8 @@ function obstacleTo(
   { name, role }: MachineView,
   remotes: readonly string[],
   { machineNamed }: Situation,
-  found: Found,
-): Entry | undefined {
+  found: FindingSet,
+): FindingEntry | undefined {
   const hosts = remotes.map(hostOf);
   const isTarget = (host: string): boolean => hosts.includes(host) || hosts.includes(machineNamed(host)?.address ?? '');
   const firewall = found

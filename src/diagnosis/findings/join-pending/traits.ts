@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a host's join has timed out. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { isDated: true };
+export const traits: TraitOverrides = { hasExactStart: true };

@@ -1,13 +1,13 @@
 /** The user-facing text for the finding that a host's join has timed out. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import { leave } from '../../words/findings/remedy.ts';
-import type { Words } from '../../words/findings/words.ts';
+import { leaveSwarm } from '../../words/findings/remedy.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 import { addressName } from '../../words/names.ts';
-import { listOf } from '../../words/wording.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'join-pending'> = ({ subject: { name: node }, figures }, cause) => {
+export const words: FindingTextBuilder<'join-pending'> = ({ subject: { name: node }, figures }, cause) => {
   const { isManager, isAlone } = figures;
-  const address = listOf(figures.remotes.map((remote, index) => addressName(remote, figures.owners?.[index])));
+  const address = shortList(figures.remotes.map((remote, index) => addressName(remote, figures.owners?.[index])));
   const check = isManager
     ? t`Check its \`--advertise-addr\`, and that a leader reaches port 2377 there.`
     : t`Check that the address is a manager’s, that ${node} reaches it, and that the swarm has a leader.`;
@@ -20,6 +20,6 @@ export const words: Words<'join-pending'> = ({ subject: { name: node }, figures 
         : t`It has no certificate yet, and keeps trying ${address}.`,
     command: 'docker info',
     host: node,
-    remedy: isAlone ? leave(node, isManager) : !cause && [check, leave(node, isManager, 'giving-up')],
+    remedy: isAlone ? leaveSwarm(node, isManager) : !cause && [check, leaveSwarm(node, isManager, 'giving-up')],
   };
 };

@@ -2,19 +2,21 @@
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { earliest } from '../../facts/history/event-ref.ts';
 import { SLOW_FROM_MS } from '../../facts/history/link-history.ts';
-import { isHarmful, pairsOf } from '../link-pairs.ts';
-import { CLUSTER, type Rule } from '../rule.ts';
+import { faultyPairsOf, isHarmful } from '../link-pairs.ts';
+import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 
 /** Returns true if a link between two of these machines is harmfully degraded. */
 export function hasBadLink(machines: readonly MachineView[], links: Snapshot['links']): boolean {
   const names = new Set(machines.map(({ name }) => name));
-  return pairsOf(links).degraded.some((link) => isHarmful(link) && names.has(link.from) && names.has(link.to));
+  return faultyPairsOf(links).degraded.some((link) => isHarmful(link) && names.has(link.from) && names.has(link.to));
 }
 
 export const linkDegraded: Rule<'link-degraded'> = {
   needs: 'simulator',
   find({ snapshot, history, machineNamed }) {
-    const degraded = pairsOf(snapshot.links).degraded.filter(({ from, to }) => machineNamed(from) && machineNamed(to));
+    const degraded = faultyPairsOf(snapshot.links).degraded.filter(
+      ({ from, to }) => machineNamed(from) && machineNamed(to),
+    );
     // A link to a host that is off carries nothing.
     const worst =
       degraded.find((link) => isHarmful(link) && machineNamed(link.from)?.power && machineNamed(link.to)?.power) ??
@@ -28,7 +30,7 @@ export const linkDegraded: Rule<'link-degraded'> = {
     return [
       {
         severity: degraded.some(isHarmful) ? 'problem' : 'note',
-        subject: CLUSTER,
+        subject: CLUSTER_SUBJECT,
         since,
         causes: [since],
         figures: {

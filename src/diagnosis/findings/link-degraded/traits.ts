@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a link is slow or lossy. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { told: 'by-recap', aspect: 'link' };
+export const traits: TraitOverrides = { captionRole: 'by-recap', category: 'link' };

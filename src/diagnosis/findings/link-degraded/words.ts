@@ -1,10 +1,10 @@
 /** The user-facing text for the finding that a link is slow or lossy. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
-import { undoTc } from '../../words/findings/network-words.ts';
-import type { Words } from '../../words/findings/words.ts';
+import { undoTcAdvice } from '../../words/findings/network-words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'link-degraded'> = ({ figures }) => {
+export const words: FindingTextBuilder<'link-degraded'> = ({ figures }) => {
   const { link, pairs, isClogged, isOneWay } = figures;
   const [from, to] = link;
   return {
@@ -16,7 +16,7 @@ export const words: Words<'link-degraded'> = ({ figures }) => {
     details: pairs > 1 && plural(pairs - 1, { one: 'One more link is degraded.', other: '# more links are degraded.' }),
     command: `ping -c 10 ${to}`,
     host: from,
-    remedy: [{ is: 'restore-links' }, !isClogged && undoTc()],
+    remedy: [{ is: 'restore-links' }, !isClogged && undoTcAdvice()],
   };
 };
 

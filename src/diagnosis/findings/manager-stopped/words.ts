@@ -1,9 +1,9 @@
 /** The user-facing text for the finding that a manager has stopped with an error. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { errorText } from '../../words/docker-terms.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'manager-stopped'> = ({ subject: { name: node }, figures }) => {
+export const words: FindingTextBuilder<'manager-stopped'> = ({ subject: { name: node }, figures }) => {
   const error = errorText(figures.error);
   return {
     symptom: t`The manager on ${node} has stopped.`,

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a host's MTU is too small. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { aspect: 'hardware', silencesRequests: true };
+export const traits: TraitOverrides = { category: 'hardware', causesTimeouts: true };

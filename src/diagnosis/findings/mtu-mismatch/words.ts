@@ -1,9 +1,9 @@
 /** The user-facing text for the finding that a host's MTU is too small. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 import { mtuRemedy } from '../../words/network-remedies.ts';
 
-export const words: Words<'mtu-mismatch'> = ({ subject: { name: node }, figures }) => {
+export const words: FindingTextBuilder<'mtu-mismatch'> = ({ subject: { name: node }, figures }) => {
   const { network } = figures;
   const [mtu, needed] = [String(figures.mtu), String(figures.needed)];
   const [cause = '', details, recreate] = mtuRemedy(network, figures.mtu - 50);

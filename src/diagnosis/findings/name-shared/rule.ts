@@ -32,11 +32,11 @@ export const nameShared: Rule<'name-shared'> = {
 };
 
 /** Caches the result. The list of services is the same object until one of them changes. */
-const known = new WeakMap<readonly ServiceView[], SharedName[]>();
+const sharedNamesCache = new WeakMap<readonly ServiceView[], SharedName[]>();
 
 /** A service without a running task is not in DNS. */
 function sharedNames(services: readonly ServiceView[]): SharedName[] {
-  const cached = known.get(services);
+  const cached = sharedNamesCache.get(services);
   if (cached) return cached;
   const names = new Map<string, SharedName>();
   for (const service of services.filter(({ running }) => running > 0))
@@ -46,7 +46,7 @@ function sharedNames(services: readonly ServiceView[]): SharedName[] {
         names.set(key, { networkId, name, services: [...(names.get(key)?.services ?? []), service] });
       }
   const shared = [...names.values()].filter((one) => one.services.length > 1);
-  known.set(services, shared);
+  sharedNamesCache.set(services, shared);
   return shared;
 }
 

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that services share a DNS name. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { told: 'for-recap' };
+export const traits: TraitOverrides = { captionRole: 'for-recap' };

@@ -1,11 +1,11 @@
 /** The user-facing text for the finding that services share a DNS name. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
-import { listOf } from '../../words/wording.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'name-shared'> = ({ figures }) => {
+export const words: FindingTextBuilder<'name-shared'> = ({ figures }) => {
   const { name, network } = figures;
-  const services = listOf(figures.services);
+  const services = shortList(figures.services);
   return {
     symptom: t`${services} have the same name on the network ${network}: ${name}.`,
     cause: t`A request to ${name} can reach any of them.`,

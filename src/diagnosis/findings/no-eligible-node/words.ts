@@ -2,9 +2,12 @@
 import { t } from '@lingui/core/macro';
 import { forceUpdate } from '../../words/findings/remedy.ts';
 import { constraintRemedy } from '../../words/findings/service-words.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'no-eligible-node'> = ({ subject: { name: service }, figures: { isJob, unavailable } }) => ({
+export const words: FindingTextBuilder<'no-eligible-node'> = ({
+  subject: { name: service },
+  figures: { isJob, unavailable },
+}) => ({
   symptom: t`${service} runs nowhere.`,
   cause: isJob
     ? t`A global job picks its nodes when it starts, and has none that is Ready, Active and meets its constraints.`

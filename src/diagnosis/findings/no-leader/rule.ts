@@ -1,10 +1,10 @@
 /** The managers have a quorum, but no leader. This rule detects that, and words.ts has the text for the user. */
 import { allRunningContainers, electedManager } from '../../../protocol/reachability.ts';
 import { type EventRef, earliest, latest, SECOND } from '../../facts/history/event-ref.ts';
-import { raftPortClosed } from '../../facts/history/node-history.ts';
-import { decidingStranger } from '../../facts/situation/known-members.ts';
+import { raftPortClosedAt } from '../../facts/history/node-history.ts';
+import { blockingOutdatedManager } from '../../facts/situation/known-members.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { CLUSTER, type Rule } from '../rule.ts';
+import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 
 /** Several rounds of voting fit into this time. */
 const ELECTED_WITHIN = 75 * SECOND;
@@ -42,11 +42,11 @@ export const noLeader: Rule<'no-leader'> = {
           entry.figures.nodes.some((name) => members.has(name))),
     );
     const elected = electedManager(reach);
-    const outdated = elected ? undefined : decidingStranger(reach);
+    const outdated = elected ? undefined : blockingOutdatedManager(reach);
     return [
       {
         severity: outdated || (since && now - since.at > ELECTED_WITHIN) ? 'problem' : 'progress',
-        subject: CLUSTER,
+        subject: CLUSTER_SUBJECT,
         since,
         causes: [...obstacles, found.absenceOf(gone?.id)],
         figures: {
@@ -66,6 +66,6 @@ export const noLeader: Rule<'no-leader'> = {
 function lostMajority(leader: string | undefined, { snapshot, history, absent }: Situation): EventRef | null {
   const members = snapshot.quorum?.members ?? [];
   const cuts = members.map(({ machine }) => history.links.cutSince(leader ?? '', machine));
-  const closed = members.map(({ machine }) => raftPortClosed(history.nodes.machines.get(machine)));
+  const closed = members.map(({ machine }) => raftPortClosedAt(history.nodes.machines.get(machine)));
   return latest([...cuts, ...closed, ...absent.filter(({ role }) => role === 'manager').map(({ since }) => since)]);
 }

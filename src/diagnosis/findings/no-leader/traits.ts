@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that the managers have no leader. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { outage: 'leader' };
+export const traits: TraitOverrides = { outage: 'leader' };

@@ -1,10 +1,10 @@
 /** The user-facing text for the finding that the managers have no leader. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import { keepRunning, lastResort } from '../../words/findings/cluster-words.ts';
-import type { Words } from '../../words/findings/words.ts';
-import { listOf } from '../../words/wording.ts';
+import { containersKeepRunningText, forceNewClusterAdvice } from '../../words/findings/cluster-words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'no-leader'> = ({ figures, severity }, cause) => {
+export const words: FindingTextBuilder<'no-leader'> = ({ figures, severity }, cause) => {
   const { staleLeader: leader, elected: node, isAfterRepair, outdated } = figures;
   if (node)
     return {
@@ -12,11 +12,11 @@ export const words: Words<'no-leader'> = ({ figures, severity }, cause) => {
       cause: t`It accepts changes once a majority has stored its first Raft entry.`,
     };
   if (outdated) {
-    const [node, others] = [outdated.node, listOf(outdated.unknown)];
+    const [node, others] = [outdated.node, shortList(outdated.unknown)];
     return {
       symptom: t`The swarm has no leader.`,
       cause: t`${node} has missed a change of the managers, and does not know ${others}.`,
-      remedy: [t`Bring back a manager that knows of the change.`, lastResort()],
+      remedy: [t`Bring back a manager that knows of the change.`, forceNewClusterAdvice()],
     };
   }
   return {
@@ -25,7 +25,8 @@ export const words: Words<'no-leader'> = ({ figures, severity }, cause) => {
       : isAfterRepair
         ? t`The managers have not elected a leader since the last repair.`
         : t`The swarm has no leader.`,
-    cause: severity === 'problem' ? t`Enough managers are running, but their elections fail.` : keepRunning(),
+    cause:
+      severity === 'problem' ? t`Enough managers are running, but their elections fail.` : containersKeepRunningText(),
     remedy: cause?.code !== 'disk-slow' && [
       t`An election usually takes less than half a minute. If it takes longer, check that the managers reach each other on port 2377.`,
       severity === 'problem' && t`After a long outage, TCP can take two minutes to retry a connection.`,

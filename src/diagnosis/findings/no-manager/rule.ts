@@ -1,13 +1,13 @@
 /** Workers remain, but the last manager has left or lost its state. This rule reports that as a finding. */
 import { latest } from '../../facts/history/event-ref.ts';
-import { CLUSTER, type Rule } from '../rule.ts';
+import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 
 export const noManager: Rule<'no-manager'> = {
   needs: 'simulator',
   find({ snapshot, reach, history, machineNamed }, found) {
     if (
       reach.total > 0 ||
-      found.get(CLUSTER.id, 'quorum-lost') ||
+      found.get(CLUSTER_SUBJECT.id, 'quorum-lost') ||
       snapshot.machines.some(({ swarm }) => swarm === 'locked')
     )
       return [];
@@ -22,6 +22,6 @@ export const noManager: Rule<'no-manager'> = {
       node: since.node,
       outage: machineNamed(since.node) ? since.how : ('machine-removed' as const),
     };
-    return [{ severity: 'problem', subject: CLUSTER, since, causes: [since], figures: { workers, last } }];
+    return [{ severity: 'problem', subject: CLUSTER_SUBJECT, since, causes: [since], figures: { workers, last } }];
   },
 };

@@ -1,4 +1,8 @@
 /** The ranking and display of the finding that the workers have no manager left. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { harm: 'swarm', outage: 'no-manager', shortage: { order: 110, isDeadEnd: false } };
+export const traits: TraitOverrides = {
+  harm: 'swarm',
+  outage: 'no-manager',
+  shortage: { order: 110, isDeadEnd: false },
+};

@@ -1,15 +1,19 @@
 /** The user-facing text for the finding that the workers have no manager left. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import { keepRunning, restoreBackup, threeManagers } from '../../words/findings/cluster-words.ts';
+import {
+  containersKeepRunningText,
+  restoreBackupAdvice,
+  threeManagersAdvice,
+} from '../../words/findings/cluster-words.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'no-manager'> = ({ figures: { last } }) => ({
+export const words: FindingTextBuilder<'no-manager'> = ({ figures: { last } }) => ({
   symptom: t`The workers have no manager.`,
-  cause: last ? outageText(last.node, last.outage) : keepRunning(),
-  details: last && keepRunning(),
+  cause: last ? outageText(last.node, last.outage) : containersKeepRunningText(),
+  details: last && containersKeepRunningText(),
   command: 'docker info',
   ...(last && { host: last.node }),
-  remedy: restoreBackup(),
-  prevention: () => ({ remedy: threeManagers(), setting: null }),
+  remedy: restoreBackupAdvice(),
+  prevention: () => ({ remedy: threeManagersAdvice(), setting: null }),
 });

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that two services share no network. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { told: 'as-cause' };
+export const traits: TraitOverrides = { captionRole: 'as-cause' };

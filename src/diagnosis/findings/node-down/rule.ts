@@ -4,8 +4,8 @@ import { isAfter, latest } from '../../facts/history/event-ref.ts';
 import { REJOINS_WITHIN } from '../../facts/situation/returned-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { watchedLoss } from '../../facts/situation/watched-loss.ts';
-import { agentOf, alsoOf, causesOf, failedNodes } from '../absence.ts';
-import { CLUSTER, nodeSubject, type Rule } from '../rule.ts';
+import { absenceCauses, agentField, failedNodes, otherFaultsField } from '../absence.ts';
+import { CLUSTER_SUBJECT, nodeSubject, type Rule } from '../rule.ts';
 
 export const nodeDown: Rule<'node-down'> = {
   needs: 'api',
@@ -17,10 +17,10 @@ export const nodeDown: Rule<'node-down'> = {
         ? situation.tasks.on(id).filter((task) => isListed(task, situation)).length
         : 0;
       const { down, givenUp, ready } = situation.history.nodes.nodes.get(id) ?? {};
-      const several = found.get(CLUSTER.id, 'several-swarms');
+      const several = found.get(CLUSTER_SUBJECT.id, 'several-swarms');
       const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;
       const otherLeader = several?.figures.leaders.find((one) => one === leader && one !== several.figures.shown);
-      const stillRunning = situation.oldContainers(machine ? [machine] : []);
+      const stillRunning = situation.countOldContainers(machine ? [machine] : []);
       const isVoting = !outage && situation.reach.group.some((manager) => manager.name === name);
       // No event reports a decision that one leader made and only the next one committed.
       // A frozen leader that resumes gives up on nodes that have long been Down.
@@ -28,10 +28,10 @@ export const nodeDown: Rule<'node-down'> = {
         givenUp && isAfter(givenUp, down) && !isAfter(down, ready)
           ? (situation.history.raft.after(givenUp) ?? givenUp)
           : down;
-      const causes = [otherLeader ? several : null, ...causesOf(absent, found, situation)];
+      const causes = [otherLeader ? several : null, ...absenceCauses(absent, found, situation)];
       const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
       const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;
-      const agent = agentOf(absent, situation);
+      const agent = agentField(absent, situation);
       const isRepaired =
         isRecent && !outage && !causes.some(Boolean) && !agent.agent?.error && !agent.agent?.dropsReplies;
       return {
@@ -44,7 +44,7 @@ export const nodeDown: Rule<'node-down'> = {
           outage,
           listed,
           ...agent,
-          ...alsoOf(absent, situation),
+          ...otherFaultsField(absent, situation),
           stillRunning,
           ...watchedLoss([id], situation),
           ...(otherLeader && { otherLeader }),

@@ -1,10 +1,10 @@
 /** The ranking and display of the finding that a node is marked Down. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = {
-  isDated: true,
+export const traits: TraitOverrides = {
+  hasExactStart: true,
   harm: 'worked-around',
   outage: 'down',
-  aspect: 'absence',
-  silencesRequests: true,
+  category: 'absence',
+  causesTimeouts: true,
 };

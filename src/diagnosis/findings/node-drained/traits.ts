@@ -1,4 +1,9 @@
 /** The ranking and display of the finding that a node is drained. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { isDated: true, harm: 'requested', told: 'by-recap', aspect: 'availability' };
+export const traits: TraitOverrides = {
+  hasExactStart: true,
+  harm: 'requested',
+  captionRole: 'by-recap',
+  category: 'availability',
+};

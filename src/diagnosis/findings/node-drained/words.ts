@@ -1,13 +1,13 @@
 /** The user-facing text for the finding that a node is drained. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
-import { activate } from '../../words/findings/remedy.ts';
-import type { Words } from '../../words/findings/words.ts';
+import { activateNode } from '../../words/findings/remedy.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'node-drained'> = ({ subject: { name: node }, figures: { tasks } }) => ({
+export const words: FindingTextBuilder<'node-drained'> = ({ subject: { name: node }, figures: { tasks } }) => ({
   symptom: t`${node} is drained.`,
   cause:
     tasks > 0
       ? plural(tasks, { one: 'One of its tasks has not ended yet.', other: '# of its tasks have not ended yet.' })
       : t`A drained node stays in the swarm, but gets no tasks.`,
-  remedy: activate(node, 'wanted'),
+  remedy: activateNode(node, 'wanted'),
 });

@@ -33,7 +33,7 @@ export const nodeIdle: Rule<'node-idle'> = {
       const since = latest([ready, activated]);
       const service = crowded.find((one) => isAfter(since, situation.historyOf(one)?.changed))?.name;
       if (!service) return [];
-      const emptied = latest([since, ...history.services.on(id).map(({ ended }) => ended)]);
+      const emptied = latest([since, ...history.services.tasksOn(id).map(({ ended }) => ended)]);
       return {
         severity: 'note',
         subject: nodeSubject(id, machine),

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that an available node runs no task. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { told: 'by-recap' };
+export const traits: TraitOverrides = { captionRole: 'by-recap' };

@@ -2,7 +2,7 @@
  * A host has left the swarm or lost its identity, and its node is still listed. This rule detects that, and words.ts
  * has the text for the user. A manager's node still counts for the quorum.
  */
-import { hasDeparted, hasNewEntry, wasRefused } from '../../facts/situation/absent-nodes.ts';
+import { hasDeparted, hasRejoinedAsNewNode, isFromRefusedJoin } from '../../facts/situation/absent-nodes.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
 export const nodeLeft: Rule<'node-left'> = {
@@ -12,7 +12,7 @@ export const nodeLeft: Rule<'node-left'> = {
       const { id, name, role, node, machine, outage, since } = lost;
       if (!hasDeparted(outage)) return [];
       const isDown = node?.state === 'down';
-      const hasRejoined = hasNewEntry(lost, nodeWithId);
+      const hasRejoined = hasRejoinedAsNewNode(lost, nodeWithId);
       const twin = snapshot.nodes.find((other) => other.machine === name && other.id !== id);
       const isUnwanted = role === 'manager' || (outage === 'state-lost' && !hasRejoined);
       return {
@@ -25,7 +25,7 @@ export const nodeLeft: Rule<'node-left'> = {
           outage,
           isDown,
           hasRejoined,
-          ...(wasRefused(lost, history) && { isRefused: true }),
+          ...(isFromRefusedJoin(lost, history) && { isRefused: true }),
           ...(role === 'manager' && (node?.becomes ?? node?.role) === 'worker' && { isBeingDemoted: true }),
           ...(!snapshot.machines.some(
             (one) => (one !== machine || hasRejoined) && (one.role === 'manager' || one.swarm === 'locked'),

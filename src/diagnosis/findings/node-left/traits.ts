@@ -1,4 +1,9 @@
 /** The ranking and display of the finding that a host has left, but is still listed. See ../traits.ts. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { isDated: true, harm: 'worked-around', told: 'by-recap', aspect: 'absence' };
+export const traits: TraitOverrides = {
+  hasExactStart: true,
+  harm: 'worked-around',
+  captionRole: 'by-recap',
+  category: 'absence',
+};

@@ -1,12 +1,12 @@
 /** The user-facing text for the finding that a host has left, but is still listed. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { shortId } from '../../words/docker-terms.ts';
-import { removal } from '../../words/findings/node-words.ts';
+import { removalRemedy } from '../../words/findings/node-words.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
-import { REMOVE_NODE, run } from '../../words/findings/remedy.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import { REMOVE_NODE, runCommand } from '../../words/findings/remedy.ts';
+import { type FindingTextBuilder, sentences } from '../../words/findings/words.ts';
 
-export const words: Words<'node-left'> = ({ subject: { id, name: node }, figures }) => {
+export const words: FindingTextBuilder<'node-left'> = ({ subject: { id, name: node }, figures }) => {
   const { role, outage, isDown, hasRejoined, twin, isOff, hasNoManager, isBeingDemoted } = figures;
   const symptom = hasRejoined
     ? t`An old entry of ${node} remains, and the host has joined as a new node.`
@@ -26,7 +26,7 @@ export const words: Words<'node-left'> = ({ subject: { id, name: node }, figures
       role === 'manager' && t`It still counts as a manager that does not vote.`,
     ),
     remedy: isBeingDemoted
-      ? [t`Wait until it is a worker and Down.`, run(REMOVE_NODE, { node: entry, when: 'advice-followed' })]
-      : removal(entry, role, isDown),
+      ? [t`Wait until it is a worker and Down.`, runCommand(REMOVE_NODE, { node: entry, when: 'advice-followed' })]
+      : removalRemedy(entry, role, isDown),
   };
 };

@@ -4,13 +4,13 @@
  */
 import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
 import type { History } from '../../facts/history/history.ts';
-import { CLUSTER, machineSubject, type Rule } from '../rule.ts';
+import { CLUSTER_SUBJECT, machineSubject, type Rule } from '../rule.ts';
 
 export const nodeOrphaned: Rule<'node-orphaned'> = {
   needs: 'simulator',
-  find({ managers, strays, history, hasLeader, nodeWithId }, found) {
-    if (!hasLeader || found.get(CLUSTER.id, 'several-swarms')) return [];
-    return strays.flatMap((machine) => {
+  find({ managers, unlistedMachines, history, hasLeader, nodeWithId }, found) {
+    if (!hasLeader || found.get(CLUSTER_SUBJECT.id, 'several-swarms')) return [];
+    return unlistedMachines.flatMap((machine) => {
       const { nodeId, role, power, daemon, sessionWith } = machine;
       if (!nodeId || role !== 'worker' || !power || daemon !== 'running' || sessionWith) return [];
       const hasOldManager = managers.some((other) => other.role === 'manager' && !nodeWithId(other.nodeId ?? ''));
@@ -20,9 +20,9 @@ export const nodeOrphaned: Rule<'node-orphaned'> = {
   },
 };
 
-function orphanedSince(nodeId: string, { raft, nodes, strangers }: History): EventRef | null {
+function orphanedSince(nodeId: string, { raft, nodes, otherSwarmNodes }: History): EventRef | null {
   const departureOf = (host: string): EventRef | undefined => nodes.machines.get(host)?.departures.at(-1);
-  const stranger = strangers.get(nodeId);
+  const stranger = otherSwarmNodes.get(nodeId);
   if (stranger) {
     const left = departureOf(stranger.admittedBy) ?? null;
     return isAfter(left, stranger) ? left : null;

@@ -14,7 +14,7 @@ export const nodePaused: Rule<'node-paused'> = {
       const { snapshot, history, tasks } = situation;
       const { paused, ready } = history.nodes.nodes.get(id) ?? {};
       const since = paused ?? ready;
-      const had = new Set(history.services.on(id).map(({ serviceId }) => serviceId));
+      const had = new Set(history.services.tasksOn(id).map(({ serviceId }) => serviceId));
       for (const task of tasks.on(id)) if (isWanted(task)) had.delete(task.serviceId ?? '');
       const lacks = snapshot.services
         .filter((one) => one.mode === 'global' && had.has(one.id) && meetsConstraints(one.constraints, node, situation))

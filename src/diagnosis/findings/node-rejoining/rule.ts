@@ -1,12 +1,12 @@
 /** A repaired node has not rejoined yet. This rule detects that, and words.ts has the text for the user. */
 
-import { rejoining } from '../absence.ts';
+import { rejoiningNodes } from '../absence.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
 export const nodeRejoining: Rule<'node-rejoining'> = {
   needs: 'simulator',
   find: (situation, found) =>
-    rejoining(situation, found).map(({ machine, node, repaired, isHealed }) => ({
+    rejoiningNodes(situation, found).map(({ machine, node, repaired, isHealed }) => ({
       severity: 'progress',
       subject: machineSubject(machine),
       since: repaired,

@@ -1,8 +1,8 @@
 /** The user-facing text for the finding that a repaired node has not rejoined. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'node-rejoining'> = ({ subject: { name: node }, figures }) => ({
+export const words: FindingTextBuilder<'node-rejoining'> = ({ subject: { name: node }, figures }) => ({
   symptom: figures.isHealed
     ? t`Restored links have given ${node} a way back, and it has not rejoined the swarm yet.`
     : t`${node} is back, and has not rejoined the swarm yet.`,

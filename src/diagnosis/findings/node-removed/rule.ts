@@ -5,8 +5,8 @@ import { machineSubject, type Rule } from '../rule.ts';
 
 export const nodeRemoved: Rule<'node-removed'> = {
   needs: 'simulator',
-  find: ({ snapshot, history, reach, strays }) =>
-    strays.flatMap((machine) => {
+  find: ({ snapshot, history, reach, unlistedMachines }) =>
+    unlistedMachines.flatMap((machine) => {
       const { nodeId, power, daemon } = machine;
       const removed = nodeId && history.nodes.nodes.get(nodeId)?.removed;
       if (!removed || !power || daemon !== 'running' || !snapshot.quorum) return [];

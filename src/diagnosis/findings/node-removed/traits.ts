@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a removed node has not left the swarm. See ../traits.ts. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { harm: 'worked-around', aspect: 'node' };
+export const traits: TraitOverrides = { harm: 'worked-around', category: 'node' };

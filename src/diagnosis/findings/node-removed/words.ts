@@ -1,10 +1,10 @@
 /** The user-facing text for the finding that a removed node has not left the swarm. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { stillRunningText } from '../../words/findings/node-words.ts';
-import { leave } from '../../words/findings/remedy.ts';
-import type { Words } from '../../words/findings/words.ts';
+import { leaveSwarm } from '../../words/findings/remedy.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'node-removed'> = ({
+export const words: FindingTextBuilder<'node-removed'> = ({
   subject: { name: node },
   figures: { isManager, stillRunning, isFrozen, isDisconnected, isOnlyManager },
 }) => ({
@@ -20,6 +20,6 @@ export const words: Words<'node-removed'> = ({
     isDisconnected && { is: 'reconnect', node },
     isOnlyManager
       ? t`Promote another node. If ${node} leaves before that one is a manager, the swarm's state is lost.`
-      : [leave(node, isManager), t`After that it can join again.`],
+      : [leaveSwarm(node, isManager), t`After that it can join again.`],
   ],
 });

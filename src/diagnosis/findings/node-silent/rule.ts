@@ -2,7 +2,7 @@
 import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { AbsentNode } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { agentOf, alsoOf, causesOf, failedNodes } from '../absence.ts';
+import { absenceCauses, agentField, failedNodes, otherFaultsField } from '../absence.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
 /** A healthy node can take this long to find a new leader. */
@@ -24,12 +24,12 @@ export const nodeSilent: Rule<'node-silent'> = {
         severity: needsHelp || !reach.hasQuorum ? 'problem' : 'progress',
         subject: nodeSubject(id, name),
         since,
-        causes: causesOf(absent, found, situation),
+        causes: absenceCauses(absent, found, situation),
         figures: {
           role,
           outage,
-          ...agentOf(absent, situation),
-          ...alsoOf(absent, situation),
+          ...agentField(absent, situation),
+          ...otherFaultsField(absent, situation),
           state: node?.state ?? (isAfter(down, ready) ? 'down' : 'unknown'),
           tasks: tasks.on(id).filter(({ state }) => state === 'running').length,
           hasLeader,

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a node does not respond. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { outage: 'silent', aspect: 'absence', silencesRequests: true };
+export const traits: TraitOverrides = { outage: 'silent', category: 'absence', causesTimeouts: true };

@@ -1,12 +1,12 @@
 /** The restart policy forbids replacing a failed or lost task. This rule reports that as a finding. */
-import { isOfSpec } from '../../facts/history/task-record.ts';
-import { exitFigures } from '../../facts/situation/slot-failures.ts';
+import { hasCurrentSpec } from '../../facts/history/task-record.ts';
+import { exitDetails } from '../../facts/situation/slot-failures.ts';
 import { exitCauses } from '../exit-causes.ts';
-import { leftSlots } from '../left-slots.ts';
 import { serviceRule } from '../rule.ts';
+import { unrestartedSlots } from '../unrestarted-slots.ts';
 
 export const notRestarted = serviceRule<'not-restarted'>('api', (service, situation, found) => {
-  const slots = leftSlots(service, situation).filter(({ isFinished }) => !isFinished);
+  const slots = unrestartedSlots(service, situation).filter(({ isFinished }) => !isFinished);
   const [first] = slots;
   if (!first) return null;
   const { record, task } = first;
@@ -29,10 +29,10 @@ export const notRestarted = serviceRule<'not-restarted'>('api', (service, situat
       ...(record.node && { node: record.node }),
       count: slots.length,
       policy: left && { condition: left.condition, maxAttempts: left.maxAttempts },
-      exit: failure && !isMixed ? exitFigures(record, failure, task) : null,
+      exit: failure && !isMixed ? exitDetails(record, failure, task) : null,
       ...(isMixed && { isMixed }),
       ...(!isMixed && failure?.kind === 'rejected' && { isRejected: true }),
-      ...(!isOfSpec(record, situation.historyOf(service)?.specChanged ?? null) && { isOutdated: true }),
+      ...(!hasCurrentSpec(record, situation.historyOf(service)?.specChanged ?? null) && { isOutdated: true }),
     },
   };
 });

@@ -1,7 +1,7 @@
 /** The ranking and display of the finding that a failed task is not restarted. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = {
+export const traits: TraitOverrides = {
   harm: 'tasks',
   outage: 'tasks',
   failure: 'final',

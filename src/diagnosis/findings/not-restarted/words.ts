@@ -3,10 +3,10 @@ import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { forceUpdate } from '../../words/findings/remedy.ts';
 import { exitExplanation, exitText } from '../../words/findings/task-words.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import { type FindingTextBuilder, sentences } from '../../words/findings/words.ts';
 import { taskName } from '../../words/names.ts';
 
-export const words: Words<'not-restarted'> = ({ subject: { name: service }, figures }) => {
+export const words: FindingTextBuilder<'not-restarted'> = ({ subject: { name: service }, figures }) => {
   const { count, policy, exit, isOutdated } = figures;
   const task = taskName(figures.task, figures.node);
   return {

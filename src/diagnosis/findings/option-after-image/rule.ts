@@ -1,14 +1,14 @@
 /** A Docker option was typed after the image, so the container received it. This rule reports that as a finding. */
 import { isAmbiguousOption } from '../../../docker/stray-option.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { machineSubject, type Report, type Rule, serviceRule } from '../rule.ts';
+import { machineSubject, type Rule, type RuleReport, serviceRule } from '../rule.ts';
 
 export const optionAfterImage: Rule<'option-after-image'> = {
   needs: 'simulator',
-  find: (situation, found) => [...ofServices.find(situation, found), ...ofContainers(situation)],
+  find: (situation, found) => [...serviceReports.find(situation, found), ...containerReports(situation)],
 };
 
-const ofServices = serviceRule<'option-after-image'>('simulator', (service, situation) => {
+const serviceReports = serviceRule<'option-after-image'>('simulator', (service, situation) => {
   const { strayOption: option, stack } = service;
   if (!option || stack) return null;
   const exits = situation
@@ -19,8 +19,8 @@ const ofServices = serviceRule<'option-after-image'>('simulator', (service, situ
   return { severity: 'note', since: specChanged ?? scaled, figures: { option, container: null } };
 });
 
-function ofContainers({ withAilingContainers }: Situation): Report<'option-after-image'>[] {
-  return withAilingContainers.flatMap((machine) =>
+function containerReports({ withAbnormalContainers }: Situation): RuleReport<'option-after-image'>[] {
+  return withAbnormalContainers.flatMap((machine) =>
     machine.containers.flatMap(({ name, strayOption: option, compose, startedAt, exitCode }) => {
       // Higher codes are those of a signal.
       const hasFailed = exitCode > 0 && exitCode < 128;

@@ -1,13 +1,13 @@
 /** A service gets more work than its tasks can compute, so its queues are long. This rule reports that as a finding. */
 import type { OverloadFigures } from '../../../protocol/finding.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
-import { neighbours } from '../../facts/load/calls.ts';
-import { coresEach, rateEach } from '../../facts/load/capacity.ts';
+import { callNeighbours } from '../../facts/load/calls.ts';
+import { coresPerTask, ratePerTask } from '../../facts/load/capacity.ts';
 import { sum } from '../../facts/load/steady-rate.ts';
+import { type Overload, taskRecordsOf } from '../../facts/situation/overloads.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { recordsOf, type Strain } from '../../facts/situation/strains.ts';
-import { type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
-import { lacksNodes, reliefOf, stepsTo } from './relief.ts';
+import { type FindingEntry, type FindingSet, type Rule, serviceSubject } from '../rule.ts';
+import { lacksNodes, scalingAdviceOf, scalingSteps } from './scaling-advice.ts';
 
 const DATABASE =
   /(^|\/)(postgres(ql)?|postgis|mysql|mariadb|mongo(db)?|redis|valkey|memcached|rabbitmq|elasticsearch|cassandra|couchdb|influxdb)([:@]|$)/;
@@ -17,32 +17,32 @@ const FOLLOWS_WITHIN = 40 * SECOND;
 export const overloaded: Rule<'overloaded'> = {
   needs: 'simulator',
   find(situation, found) {
-    const all = situation.strains.filter(({ stage }) => stage === 'overloaded');
+    const all = situation.overloads.filter(({ stage }) => stage === 'overloaded');
     const isOverloaded = (id: string): boolean => all.some(({ service }) => service.id === id);
-    return all.flatMap((strain) => {
-      const { service, since, queue, loads } = strain;
+    return all.flatMap((overload) => {
+      const { service, since, queue, loads } = overload;
       // A worker waits for its database, so more workers would not help.
-      if (queue && neighbours(service.id, 'called', situation.snapshot).some(isOverloaded)) return [];
+      if (queue && callNeighbours(service.id, 'called', situation.snapshot).some(isOverloaded)) return [];
       const scaled = situation.historyOf(service)?.scaled;
       const isScaled = scaled && scaled.at > since && loads.length > (scaled.from ?? Infinity);
-      const fixed = fixedBy(strain, situation);
-      const relief = reliefOf(strain, fixed, situation);
-      const callers = neighbours((queue?.service ?? service).id, 'calling', situation.snapshot)
+      const fixed = scalingObstacleOf(overload, situation);
+      const relief = scalingAdviceOf(overload, fixed, situation);
+      const callers = callNeighbours((queue?.service ?? service).id, 'calling', situation.snapshot)
         .filter((id) => !isOverloaded(id))
         .flatMap((id) => situation.serviceWithId(id)?.name ?? []);
       return {
         severity: 'problem',
         subject: serviceSubject(service),
         since: { id: 0, at: isScaled ? scaled.at : since },
-        causes: [lossBefore(strain, situation, found)],
+        causes: [lossBefore(overload, situation, found)],
         figures: {
-          ...ratesOf(strain),
+          ...ratesOf(overload),
           tasks: loads.length,
-          bound: !fixed && lacksNodes(strain, situation) ? 'cluster' : boundOf(strain),
+          bound: !fixed && lacksNodes(overload, situation) ? 'cluster' : bottleneckOf(overload),
           limit: loads[0]!.limit,
           callers,
           relief,
-          via: stepsTo(relief, strain, situation),
+          via: scalingSteps(relief, overload, situation),
           ...(fixed && { fixed }),
           ...(queue && { queue: queue.service.name }),
           ...(isScaled && { isScaled }),
@@ -61,23 +61,23 @@ function rounded(arriving: number, capacity: number): Pick<OverloadFigures, 'arr
 
 type Rates = Pick<OverloadFigures, 'arriving' | 'capacity' | 'node' | 'isLocal'>;
 
-function ratesOf({ arriving, sites, job, loads, favoured }: Strain): Rates {
+function ratesOf({ arriving, sites, job: work, loads, favoured }: Overload): Rates {
   const site = sites.find(({ name }) => name === favoured?.machine) ?? sites[0]!;
-  const capacity = sum(sites.map((one) => one.tasks * rateEach(one, job)));
-  const isEven = job.pause !== null || rateEach(site, job) === rateEach(sites.at(-1)!, job);
+  const capacity = sum(sites.map((one) => one.tasks * ratePerTask(one, work)));
+  const isEven = work.pause !== null || ratePerTask(site, work) === ratePerTask(sites.at(-1)!, work);
   if (!favoured && (isEven || arriving > capacity)) return { node: site.name, ...rounded(arriving, capacity) };
   const share = favoured?.arriving ?? arriving / loads.length;
-  return { node: site.name, ...rounded(share, rateEach(site, job)), isLocal: true };
+  return { node: site.name, ...rounded(share, ratePerTask(site, work)), isLocal: true };
 }
 
-function boundOf({ sites, job, favoured }: Strain): OverloadFigures['bound'] {
+function bottleneckOf({ sites, job: work, favoured }: Overload): OverloadFigures['bound'] {
   if (favoured) return 'uneven';
   // A neighbour that takes a little is not what holds it back.
-  if (coresEach(sites[0]!) < 0.9 * job.most) return 'node';
-  return job.most < 1 ? 'limit' : 'core';
+  if (coresPerTask(sites[0]!) < 0.9 * work.most) return 'node';
+  return work.most < 1 ? 'limit' : 'core';
 }
 
-function fixedBy({ service, loads }: Strain, { machineNamed }: Situation): OverloadFigures['fixed'] {
+function scalingObstacleOf({ service, loads }: Overload, { machineNamed }: Situation): OverloadFigures['fixed'] {
   const keepsData =
     DATABASE.test(service.image) ||
     (service.desired === 1 && service.mounts?.some(({ type }) => type === 'volume')) ||
@@ -86,9 +86,13 @@ function fixedBy({ service, loads }: Strain, { machineNamed }: Situation): Overl
 }
 
 /** Returns the finding of a node whose task the service lost just before it fell behind. */
-export function lossBefore({ service, since }: Strain, situation: Situation, found: Found): Entry | undefined {
+export function lossBefore(
+  { service, since }: Overload,
+  situation: Situation,
+  found: FindingSet,
+): FindingEntry | undefined {
   const changedAt = situation.historyOf(service)?.changed?.at ?? 0;
-  return recordsOf(service, situation).flatMap(({ nodeId, stopped }) => {
+  return taskRecordsOf(service, situation).flatMap(({ nodeId, stopped }) => {
     const loss = found.absenceOf(nodeId) ?? found.get(nodeId, 'node-drained');
     if (!loss || loss.origin.at < changedAt) return [];
     return !stopped || (stopped.at >= loss.origin.at && since - stopped.at < FOLLOWS_WITHIN) ? loss : [];

@@ -1,12 +1,13 @@
 /** The ranking and display of the finding that a service is overloaded. ../traits.ts explains each field. */
 import type { Finding } from '../../../protocol/finding.ts';
 import { failsRegardlessOfLoad, judgesRecap } from '../relations.ts';
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = {
+export const traits: TraitOverrides = {
   harm: 'requests',
   outranksStory: judgesRecap,
-  yields: (finding, findings) => isStoppedAsUnhealthy(finding, findings) || failsRegardlessOfLoad(finding, findings),
+  defersToOther: (finding, findings) =>
+    isStoppedAsUnhealthy(finding, findings) || failsRegardlessOfLoad(finding, findings),
 };
 
 /** An overload ends and begins again with each task that is replaced, whereas the finding about that lasts. */

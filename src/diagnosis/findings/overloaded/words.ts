@@ -3,23 +3,23 @@ import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { numberText } from '../../../lib/number-text.ts';
 import type { OverloadFigures, Relief, ServiceRelief } from '../../../protocol/finding.ts';
-import { type Remedy, run } from '../../words/findings/remedy.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
-import { listOf, type QuickFix } from '../../words/wording.ts';
+import { type Remedy, runCommand } from '../../words/findings/remedy.ts';
+import { type FindingTextBuilder, sentences } from '../../words/findings/words.ts';
+import { type QuickFix, shortList } from '../../words/wording.ts';
 
 const PAUSE = ' && sleep 1 && ';
 
-export const words: Words<'overloaded'> = ({ subject: { name: service }, figures }, loss) => {
-  const { bound, fixed, isScaled, relief, tasks } = figures;
+export const words: FindingTextBuilder<'overloaded'> = ({ subject: { name: service }, figures }, loss) => {
+  const { bound, fixed, isScaled, relief: advice, tasks } = figures;
   const node = loss?.subject.name;
   const isPlain = bound === 'core' && !fixed;
-  const [own, front] = [boundText(figures), frontText(figures)];
+  const [bottleneck, aboutCallers] = [bottleneckText(figures), callersText(figures)];
   const [cause = '', ...details] = [
     node ? t`Without ${node}, the load is too much for the rest.` : '',
     isPlain && isScaled ? t`${tasks} tasks are still not enough.` : '',
-    ...(isPlain ? [front, own] : [own, front]),
+    ...(isPlain ? [aboutCallers, bottleneck] : [bottleneck, aboutCallers]),
   ].filter(Boolean);
-  const fix = relief && fixOf(service, relief, figures);
+  const fix = advice && fixOf(service, advice, figures);
   return {
     symptom: symptomOf(service, figures),
     cause,
@@ -42,7 +42,7 @@ function symptomOf(service: string, figures: OverloadFigures): string {
     : t`${service} gets ${arriving} requests a second and can answer ${capacity}.`;
 }
 
-function boundText({ bound, fixed, node, limit }: OverloadFigures): string {
+function bottleneckText({ bound, fixed, node, limit }: OverloadFigures): string {
   const cpus = numberText(limit, i18n.locale);
   switch (bound) {
     case 'limit':
@@ -63,19 +63,19 @@ function boundText({ bound, fixed, node, limit }: OverloadFigures): string {
   }
 }
 
-function frontText(figures: OverloadFigures): string {
-  const [callers, queue] = [listOf(figures.callers), figures.queue];
+function callersText(figures: OverloadFigures): string {
+  const [callers, queue] = [shortList(figures.callers), figures.queue];
   if (!callers) return '';
   return queue
     ? t`They pile up in ${queue}, and scaling ${callers} does not help.`
     : t`It is the bottleneck, so scaling ${callers} does not help.`;
 }
 
-function fixOf(service: string, relief: Relief, { via }: OverloadFigures): QuickFix {
+function fixOf(service: string, advice: Relief, { via }: OverloadFigures): QuickFix {
   const steps = via.map((replicas) => `docker service scale -d ${service}=${replicas}`);
   const inSteps = (change: ServiceRelief): string => [...steps, changeOf(service, change).command].join(PAUSE);
-  if (relief.is !== 'nodes') return { label: changeOf(service, relief).label, command: inSteps(relief) };
-  const { count, next } = relief;
+  if (advice.is !== 'nodes') return { label: changeOf(service, advice).label, command: inSteps(advice) };
+  const { count, next } = advice;
   const label = next?.replicas
     ? plural(count, { one: 'Add # node and scale', other: 'Add # nodes and scale' })
     : plural(count, { one: 'Add # node', other: 'Add # nodes' });
@@ -83,16 +83,16 @@ function fixOf(service: string, relief: Relief, { via }: OverloadFigures): Quick
   return { label, nodes: count, ...(next && { command: `sleep 1 && ${inSteps(next)}` }) };
 }
 
-function changeOf(service: string, relief: ServiceRelief): { label: string; command: string } {
-  const scaling = 'replicas' in relief ? ` --replicas ${relief.replicas}` : '';
-  switch (relief.is) {
+function changeOf(service: string, advice: ServiceRelief): { label: string; command: string } {
+  const scaling = 'replicas' in advice ? ` --replicas ${advice.replicas}` : '';
+  switch (advice.is) {
     case 'scale': {
-      const { replicas } = relief;
+      const { replicas } = advice;
       return { label: t`Scale to ${replicas}`, command: `docker service scale -d ${service}=${replicas}` };
     }
     case 'limit': {
-      const flags = `--limit-cpu ${relief.limit}${scaling}`;
-      const label = relief.replicas ? t`Raise the limit and scale` : t`Raise the limit`;
+      const flags = `--limit-cpu ${advice.limit}${scaling}`;
+      const label = advice.replicas ? t`Raise the limit and scale` : t`Raise the limit`;
       return { label, command: `docker service update -d ${flags} ${service}` };
     }
     case 'spread':
@@ -109,10 +109,10 @@ function remedyOf(fix: QuickFix, { fixed }: OverloadFigures): Remedy {
     return [
       `${label}.`,
       !fixed && t`A new node helps only once it gets tasks.`,
-      command && run(command, { when: 'advice-followed' }),
+      command && runCommand(command, { when: 'advice-followed' }),
     ];
   return [
-    command && run(command),
+    command && runCommand(command),
     fixed === 'data' && t`That replaces the task, so first make sure that the new one finds its data.`,
   ];
 }

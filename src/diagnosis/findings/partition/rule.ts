@@ -5,8 +5,8 @@
 import { earliest } from '../../facts/history/event-ref.ts';
 import { disconnectedManager } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { pairsOf } from '../link-pairs.ts';
-import { CLUSTER, type Found, type Report, type Rule } from '../rule.ts';
+import { faultyPairsOf } from '../link-pairs.ts';
+import { CLUSTER_SUBJECT, type FindingSet, type Rule, type RuleReport } from '../rule.ts';
 
 /** One fault cuts many links at once, so a sample of them tells when it began. */
 const SAMPLE = 64;
@@ -16,7 +16,7 @@ export const partition: Rule<'partition'> = {
   find: (situation, found) => [...disconnection(situation), ...cutLinks(situation, found)],
 };
 
-function disconnection({ snapshot, reach, history }: Situation): Report<'partition'>[] {
+function disconnection({ snapshot, reach, history }: Situation): RuleReport<'partition'>[] {
   const manager = disconnectedManager(reach);
   const cutOff = manager
     ? snapshot.nodes.map(({ machine }) => machine).filter((name) => name && name !== manager.name)
@@ -26,14 +26,19 @@ function disconnection({ snapshot, reach, history }: Situation): Report<'partiti
   const since = history.nodes.machines.get(manager.name)?.conditions.cable;
   const link: [string, string] = [manager.name, first];
   const figures = { cutOff, link, pairs: cutOff.length, disconnected: manager.name };
-  return [{ severity: 'problem', subject: CLUSTER, key: manager.name, since, causes: [since], figures }];
+  return [{ severity: 'problem', subject: CLUSTER_SUBJECT, key: manager.name, since, causes: [since], figures }];
 }
 
-function cutLinks({ snapshot, history, absent, reach, machineNamed }: Situation, found: Found): Report<'partition'>[] {
-  const cut = pairsOf(snapshot.links).cut.filter(({ from, to }) => machineNamed(from) && machineNamed(to));
+function cutLinks(
+  { snapshot, history, absent, reach, machineNamed }: Situation,
+  found: FindingSet,
+): RuleReport<'partition'>[] {
+  const cut = faultyPairsOf(snapshot.links).cut.filter(({ from, to }) => machineNamed(from) && machineNamed(to));
   if (cut.length === 0) return [];
   // If both sides have a leader, neither is cut off from its managers.
-  const cutOff = found.get(CLUSTER.id, 'several-swarms') ? [] : absent.filter(({ outage }) => outage === 'partition');
+  const cutOff = found.get(CLUSTER_SUBJECT.id, 'several-swarms')
+    ? []
+    : absent.filter(({ outage }) => outage === 'partition');
   const cuts = cut.slice(0, SAMPLE).map(({ from, to }) => history.links.cutSince(from, to));
   const since = earliest([...cuts, ...cutOff.map((node) => node.since)]);
   const names = new Set(cutOff.map(({ name }) => name));
@@ -54,5 +59,5 @@ function cutLinks({ snapshot, history, absent, reach, machineNamed }: Situation,
     ...(isOneWay && { isOneWay }),
     ...(unreachable.length > 0 && { unreachable }),
   };
-  return [{ severity: 'problem', subject: CLUSTER, since, causes: [since], figures }];
+  return [{ severity: 'problem', subject: CLUSTER_SUBJECT, since, causes: [since], figures }];
 }

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that the network is partitioned. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { aspect: 'link', silencesRequests: true };
+export const traits: TraitOverrides = { category: 'link', causesTimeouts: true };

@@ -2,10 +2,10 @@
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
-import type { FindingWords, Words } from '../../words/findings/words.ts';
-import { listOf } from '../../words/wording.ts';
+import type { FindingText, FindingTextBuilder } from '../../words/findings/words.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'partition'> = ({ figures }) => {
+export const words: FindingTextBuilder<'partition'> = ({ figures }) => {
   const { link, pairs, disconnected } = figures;
   return {
     ...cutText(figures),
@@ -15,8 +15,8 @@ export const words: Words<'partition'> = ({ figures }) => {
   };
 };
 
-function cutText({ cutOff, link, pairs, disconnected, isOneWay }: FindingFigures['partition']): FindingWords {
-  const [[from, to], node] = [link, listOf(cutOff)];
+function cutText({ cutOff, link, pairs, disconnected, isOneWay }: FindingFigures['partition']): FindingText {
+  const [[from, to], node] = [link, shortList(cutOff)];
   if (disconnected)
     return { symptom: outageText(disconnected, 'cable'), cause: t`That stops no container, but nothing reaches it.` };
   if (node)

@@ -1,10 +1,10 @@
 /** The user-facing text for the finding that a firewall blocks a needed port. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import { firewallText, listRules } from '../../words/findings/network-words.ts';
-import type { Words } from '../../words/findings/words.ts';
-import { listOf } from '../../words/wording.ts';
+import { firewallText, listRulesCommand } from '../../words/findings/network-words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'port-blocked'> = ({ subject: { name: node }, figures }) => {
+export const words: FindingTextBuilder<'port-blocked'> = ({ subject: { name: node }, figures }) => {
   const port = `${figures.port}/${figures.protocol}`;
   const uses = {
     management: t`Other managers and agents need that port to reach this manager.`,
@@ -12,11 +12,15 @@ export const words: Words<'port-blocked'> = ({ subject: { name: node }, figures 
     published: t`A service publishes that port, so clients cannot enter at this node.`,
   };
   return {
-    symptom: firewallText(node, figures.also ? listOf([port, `${figures.port}/${figures.also}`]) : port, figures.from),
+    symptom: firewallText(
+      node,
+      figures.also ? shortList([port, `${figures.port}/${figures.also}`]) : port,
+      figures.from,
+    ),
     cause: figures.isJoining
       ? t`${node} cannot become a manager until the leader reaches it on that port.`
       : uses[figures.carries],
-    command: listRules(figures.by ?? (figures.carries === 'published' ? 'DOCKER-USER' : 'INPUT')),
+    command: listRulesCommand(figures.by ?? (figures.carries === 'published' ? 'DOCKER-USER' : 'INPUT')),
     host: node,
     remedy: { is: 'open-port', node, port, by: figures.by },
   };

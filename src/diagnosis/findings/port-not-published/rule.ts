@@ -3,14 +3,14 @@
  * code of its own, which scripts rely on.
  */
 import { lastFailure } from '../last-failure.ts';
-import { endOf } from '../request-end.ts';
+import { requestEndOf } from '../request-end.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
 export const portNotPublished: Rule<'port-not-published'> = {
   needs: 'simulator',
   find(situation) {
     const { request } = lastFailure(situation);
-    const end = request && !request.caller ? endOf(request, situation) : null;
+    const end = request && !request.caller ? requestEndOf(request, situation) : null;
     if (!request || end?.is !== 'unpublished') return [];
     const { is: _, node, ...figures } = end;
     const machine = situation.machineNamed(node);

@@ -1,9 +1,9 @@
 /** The user-facing text for the finding that a request hit an unpublished port. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 import { code } from '../../words/wording.ts';
 
-export const words: Words<'port-not-published'> = ({
+export const words: FindingTextBuilder<'port-not-published'> = ({
   subject: { name: node },
   figures: { port, elsewhere, inner },
 }) => {

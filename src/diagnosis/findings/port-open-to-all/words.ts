@@ -1,9 +1,9 @@
 /** The user-facing text for the finding that a port is open on all addresses. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { anyAddressCause, anyAddressRemedy } from '../../words/findings/refusal-words.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'port-open-to-all'> = ({
+export const words: FindingTextBuilder<'port-open-to-all'> = ({
   subject: { name: service },
   figures: { address, port: number },
 }) => {

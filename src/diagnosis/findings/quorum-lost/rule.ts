@@ -7,12 +7,12 @@ import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
 import { allRunningContainers, dropsRaft, type RaftBlock, raftBlockOf } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
-import { hasFailedOnDisk, raftPortClosed } from '../../facts/history/node-history.ts';
+import { hasFailedOnDisk, raftPortClosedAt } from '../../facts/history/node-history.ts';
 import { hasDeparted, lostMembers } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { CLUSTER, type Report, type Rule } from '../rule.ts';
+import { CLUSTER_SUBJECT, type Rule, type RuleReport } from '../rule.ts';
 
-interface Missing extends MissingManager {
+interface DatedMissingManager extends MissingManager {
   since: EventRef | null;
   isStarting: boolean;
 }
@@ -54,12 +54,14 @@ export const quorumLost: Rule<'quorum-lost'> = {
       ...((snapshot.cluster?.settings.autoLock ?? areAutolocked(missing, situation)) && { hasAutolock: true as const }),
       containers: isWatched ? null : allRunningContainers(snapshot),
     };
-    return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];
+    return [
+      { severity: isReturning ? 'progress' : 'problem', subject: CLUSTER_SUBJECT, since, causes: [fault], figures },
+    ];
   },
 };
 
 /** Returns true if autolock is on. The managers' keys decide only if the setting was never changed. */
-function areAutolocked(missing: readonly Missing[], { history, machineNamed }: Situation): boolean {
+function areAutolocked(missing: readonly DatedMissingManager[], { history, machineNamed }: Situation): boolean {
   return (
     history.autoLock ?? missing.some(({ node, outage }) => outage === 'locked' || machineNamed(node)?.hasLockedKeys)
   );
@@ -75,11 +77,11 @@ function forcingHost({ history, machineNamed }: Situation): string | undefined {
 }
 
 /** The only managers that run were added to the Raft group and never received its log, so they know of no member. */
-function withoutMembers({ snapshot, history, quorum }: Situation): Report<'quorum-lost'>[] {
+function withoutMembers({ snapshot, history, quorum }: Situation): RuleReport<'quorum-lost'>[] {
   const last = history.raft.leaderships.at(-1);
   if (!snapshot.quorum || !last?.ended) return [];
   const figures = { quorum, missing: [], containers: allRunningContainers(snapshot) };
-  return [{ severity: 'problem', subject: CLUSTER, since: last.ended, figures }];
+  return [{ severity: 'problem', subject: CLUSTER_SUBJECT, since: last.ended, figures }];
 }
 
 /** Stand-ins for the end of a contact that has not ended, and for one whose end is unknown. */
@@ -87,7 +89,7 @@ const NEVER: EventRef = { id: 0, at: Number.POSITIVE_INFINITY };
 const UNKNOWN: EventRef = { id: 0, at: -1 };
 
 /** Returns when the quorum was lost: when the last manager that reached a majority lost one contact too many. */
-function lostSince(missing: readonly Missing[], { reach, history }: Situation): EventRef | null {
+function lostSince(missing: readonly DatedMissingManager[], { reach, history }: Situation): EventRef | null {
   const lossWith = (members: readonly { node: string; out: EventRef }[]): EventRef | null => {
     const ends = members.map((one) =>
       members
@@ -104,7 +106,10 @@ function lostSince(missing: readonly Missing[], { reach, history }: Situation): 
   // A manager that counts as in contact may itself be disconnected, or behind a firewall.
   const present = reach.group.map((machine) => {
     const record = reach.total > 1 ? history.nodes.machines.get(machine.name) : undefined;
-    const ends = [machine.cable ? null : record?.conditions.cable, dropsRaft(machine) ? raftPortClosed(record) : null];
+    const ends = [
+      machine.cable ? null : record?.conditions.cable,
+      dropsRaft(machine) ? raftPortClosedAt(record) : null,
+    ];
     return { node: machine.name, out: earliest(ends) ?? NEVER };
   });
   const last = lossWith([...gone, ...present]);
@@ -123,25 +128,25 @@ function lostSince(missing: readonly Missing[], { reach, history }: Situation): 
 }
 
 /** Reports a real swarm's lost quorum, from a manager's error. The missing managers are the last known ones. */
-function reportedLoss({ snapshot }: Situation, at: number): Report<'quorum-lost'> {
+function reportedLoss({ snapshot }: Situation, at: number): RuleReport<'quorum-lost'> {
   const unreachable = snapshot.nodes.filter(({ manager }) => manager?.reachability === 'unreachable');
   const missing = unreachable.map(({ machine }) => ({ node: machine, outage: null }));
   return {
     severity: 'problem',
-    subject: CLUSTER,
+    subject: CLUSTER_SUBJECT,
     since: { id: 0, at },
     figures: { quorum: null, missing, containers: null },
   };
 }
 
-function missingManagers(situation: Situation): Missing[] {
+function missingManagers(situation: Situation): DatedMissingManager[] {
   const { snapshot, reach, history, absent } = situation;
   const members =
     snapshot.quorum?.members ??
     [...snapshot.machines.filter(({ role }) => role === 'manager'), ...lostMembers(snapshot, history)].map(
       ({ name }) => ({ machine: name, raftId: undefined }),
     );
-  return members.flatMap(({ machine: node, raftId }): Missing | [] => {
+  return members.flatMap(({ machine: node, raftId }): DatedMissingManager | [] => {
     if (reach.group.some(({ name, raft }) => name === node && (raftId ?? raft?.raftId) === raft?.raftId)) return [];
     // The only manager needs no cable for its quorum.
     const counts = (outage: NodeOutage | null): boolean => outage !== null && (outage !== 'cable' || reach.total > 1);
@@ -157,7 +162,7 @@ function missingManagers(situation: Situation): Missing[] {
     const obstacle = logLost ? 'no-log' : isOnFullDisk ? 'disk-full' : null;
     const hasRejoined =
       out && hasDeparted(out.outage) && machine?.nodeId !== out.id && situation.nodeWithId(machine?.nodeId ?? '');
-    const known: Omit<Missing, 'outage' | 'since'> = {
+    const details: Omit<DatedMissingManager, 'outage' | 'since'> = {
       node,
       isStarting: false,
       ...(obstacle && { obstacle }),
@@ -167,18 +172,18 @@ function missingManagers(situation: Situation): Missing[] {
     };
     // A manager that leaves may have been out of contact before.
     const earlier = out && hasDeparted(out.outage) && !hasRejoined ? Object.values(record?.conditions ?? {}) : [];
-    if (out) return { ...known, outage: out.outage, since: out.since && earliest([out.since, ...earlier]) };
-    if (logLost) return { ...known, outage: null, since: logLost };
+    if (out) return { ...details, outage: out.outage, since: out.since && earliest([out.since, ...earlier]) };
+    if (logLost) return { ...details, outage: null, since: logLost };
     const failed = (!machine?.raft || isOnFullDisk) && record?.managerFailed;
-    if (failed) return { ...known, outage: 'error', since: failed };
+    if (failed) return { ...details, outage: 'error', since: failed };
     const cut = machine?.raft && latest(reach.group.map(({ name }) => history.links.cutSince(node, name)));
-    if (cut) return { ...known, outage: 'partition', since: cut };
+    if (cut) return { ...details, outage: 'partition', since: cut };
     if (machine && dropsRaft(machine))
-      return { ...known, outage: null, obstacle: 'firewall', since: raftPortClosed(record) ?? null };
+      return { ...details, outage: null, obstacle: 'firewall', since: raftPortClosedAt(record) ?? null };
     const block = machine?.raft && reach.group.map((peer) => raftBlockOf(peer, machine, snapshot.links)).find(Boolean);
     // A manager in contact that drops the port from everyone is named on its own.
     if (block && !reach.group.some(dropsRaft))
-      return { ...known, outage: null, block, since: blockedSince(block, situation) };
+      return { ...details, outage: null, block, since: blockedSince(block, situation) };
     return {
       node,
       outage: null,
@@ -191,18 +196,18 @@ function missingManagers(situation: Situation): Missing[] {
 function blockedSince({ by, from, to }: RaftBlock, { history }: Situation): EventRef | null {
   return by === 'loss'
     ? history.links.degradedSince(from, to)
-    : (raftPortClosed(history.nodes.machines.get(to)) ?? null);
+    : (raftPortClosedAt(history.nodes.machines.get(to)) ?? null);
 }
 
 /** Returns the manager in contact whose list of members lacks a change that has been committed. */
 function outdatedManager({ snapshot, reach, history: { raft } }: Situation): string | undefined {
   const listed = snapshot.quorum?.members.map(({ raftId }) => raftId) ?? [];
-  const [speaker] = reach.group;
-  if (!speaker?.raft || raft.isFormer('', speaker.raft.raftId)) return undefined;
+  const [reporter] = reach.group;
+  if (!reporter?.raft || raft.isFormer('', reporter.raft.raftId)) return undefined;
   const hasMissed =
     listed.some((raftId) => raft.isFormer('', raftId)) ||
     raft.members.some((nodeId) => !listed.includes(raft.admitted.get(nodeId)?.raftId));
-  return hasMissed && speaker.raft.members.length === listed.length ? speaker.name : undefined;
+  return hasMissed && reporter.raft.members.length === listed.length ? reporter.name : undefined;
 }
 
 /** Counts the repairs that a manager needs before it reaches those that are in contact, or else all the others. */

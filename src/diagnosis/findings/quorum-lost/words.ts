@@ -3,16 +3,21 @@ import { t } from '@lingui/core/macro';
 import { canReturn, type FindingFigures, isLostForGood, type MissingManager } from '../../../protocol/finding.ts';
 import type { RaftBlock } from '../../../protocol/reachability.ts';
 import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
-import { keepRunning, lastResort, restoreBackup, threeManagers } from '../../words/findings/cluster-words.ts';
-import { firewallText, undoTc } from '../../words/findings/network-words.ts';
+import {
+  containersKeepRunningText,
+  forceNewClusterAdvice,
+  restoreBackupAdvice,
+  threeManagersAdvice,
+} from '../../words/findings/cluster-words.ts';
+import { firewallText, undoTcAdvice } from '../../words/findings/network-words.ts';
 import { lockedText, outageRemedy, outageText } from '../../words/findings/outage-text.ts';
 import type { Remedy, Repair } from '../../words/findings/remedy.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
-import { listOf } from '../../words/wording.ts';
+import { type FindingTextBuilder, sentences } from '../../words/findings/words.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'quorum-lost'> = ({ figures, severity }) => {
+export const words: FindingTextBuilder<'quorum-lost'> = ({ figures, severity }) => {
   const { quorum, missing, disconnected, firewalled, forcing } = figures;
-  const names = listOf([...new Set(missing.map(({ node }) => node))]);
+  const names = shortList([...new Set(missing.map(({ node }) => node))]);
   return {
     symptom: quorum ? t`The swarm has no quorum, so it accepts no changes.` : t`The leader has lost its quorum.`,
     cause: !quorum && names ? t`Last reported unreachable: ${names}.` : lossText(figures),
@@ -22,14 +27,14 @@ export const words: Words<'quorum-lost'> = ({ figures, severity }) => {
       firewalled && firewallText(firewalled, String(MANAGER_PORT)),
       ...new Set(missing.map(obstacleText)),
       severity === 'progress' && t`A manager is starting.`,
-      figures.containers !== 0 && keepRunning(),
+      figures.containers !== 0 && containersKeepRunningText(),
     ),
     remedy: !forcing && recovery(figures),
     prevention: () => ({
       remedy:
         quorum && quorum.total >= 3
           ? t`Bring back or replace the managers that were already missing, so that a majority is left when one more fails.`
-          : threeManagers(),
+          : threeManagersAdvice(),
       setting: null,
     }),
   };
@@ -65,15 +70,15 @@ function obstacleText({ node, obstacle, block, hasRejoined }: MissingManager): s
 const openPort = (node: string): Repair => ({ is: 'open-port', node, port: `${MANAGER_PORT}/tcp` });
 
 function repairOf({ node, outage, obstacle, block }: MissingManager): Remedy {
-  if (block) return block.by === 'port' ? openPort(block.to) : [{ is: 'restore-links' }, undoTc()];
+  if (block) return block.by === 'port' ? openPort(block.to) : [{ is: 'restore-links' }, undoTcAdvice()];
   if (obstacle === 'firewall' && !outage) return openPort(node);
   return obstacle === 'disk-full' && outage === 'error' ? { is: 'free-disk', node } : outageRemedy(node, outage);
 }
 
 function recovery(figures: FindingFigures['quorum-lost']): Remedy {
   const { quorum, missing, disconnected, firewalled, outdated, hasAutolock } = figures;
-  if (!quorum) return [t`Bring back enough managers for a majority.`, lastResort()];
-  if (outdated) return [t`Bring back a manager that knows of the change.`, lastResort(hasAutolock)];
+  if (!quorum) return [t`Bring back enough managers for a majority.`, forceNewClusterAdvice()];
+  if (outdated) return [t`Bring back a manager that knows of the change.`, forceNewClusterAdvice(hasAutolock)];
   const first = missing.find(canReturn);
   const repair = first && repairOf(first);
   const unlock = hasAutolock && t`Autolock is on: if a manager starts locked, run \`docker swarm unlock\` there.`;
@@ -90,13 +95,16 @@ function recovery(figures: FindingFigures['quorum-lost']): Remedy {
       simple.length >= lacking || missing.length === 0
         ? simple.slice(0, lacking).map(repairOf)
         : t`Some have several faults, which this list names.`,
-      missing.some(({ outage }) => outage !== 'locked') && [unlock, lastResort(hasAutolock)],
+      missing.some(({ outage }) => outage !== 'locked') && [unlock, forceNewClusterAdvice(hasAutolock)],
     ];
-  if (quorum.reachable === 0 && !first) return restoreBackup();
+  if (quorum.reachable === 0 && !first) return restoreBackupAdvice();
   return [
     t`Too few managers can return for a majority.`,
     hasAutolock
-      ? [lastResort(hasAutolock), t`Create a new swarm, and have the other nodes leave the old one and join it.`]
+      ? [
+          forceNewClusterAdvice(hasAutolock),
+          t`Create a new swarm, and have the other nodes leave the old one and join it.`,
+        ]
       : [quorum.reachable === 0 && repair, { is: 'force-new-cluster' }],
   ];
 }

@@ -3,10 +3,10 @@ import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { FailedRequest } from '../../../protocol/network-view.ts';
 import { withoutIds } from '../../../protocol/task-slot.ts';
 import { ownersOf } from '../../facts/address-owners.ts';
-import { tellingLine } from '../../facts/situation/slot-failures.ts';
+import { mostRelevantLine } from '../../facts/situation/slot-failures.ts';
 import { lastFailure } from '../last-failure.ts';
-import { endOf } from '../request-end.ts';
-import { CLUSTER, type Rule } from '../rule.ts';
+import { requestEndOf } from '../request-end.ts';
+import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 
 export const requestFailed: Rule<'request-failed'> = {
   needs: 'simulator',
@@ -24,25 +24,25 @@ export const requestFailed: Rule<'request-failed'> = {
         name: withoutIds(server.name),
         container: server.name,
         node: server.machine,
-        log: tellingLine(server.log),
+        log: mostRelevantLine(server.log),
       },
       call: call && {
         from: withoutIds(caller),
         address: addressOf(call),
         caller: { container: caller, machine: node ?? '' },
       },
-      end: endOf(last, situation),
+      end: requestEndOf(last, situation),
       ...(owners && { owners }),
-      ...relayFigures(request),
+      ...relayField(request),
     };
-    return [{ severity: 'note', subject: CLUSTER, since: { id: event, at }, figures }];
+    return [{ severity: 'note', subject: CLUSTER_SUBJECT, since: { id: event, at }, figures }];
   },
 };
 
 const addressOf = ({ target: { host, port } }: FailedRequest): string => (port > 0 ? `${host}:${port}` : host);
 
 /** Returns the proxies and the backend, if a proxy only passed on the backend's own error. */
-function relayFigures({ relay = [], call }: FailedRequest): Pick<FindingFigures['request-failed'], 'relay'> {
+function relayField({ relay = [], call }: FailedRequest): Pick<FindingFigures['request-failed'], 'relay'> {
   const containers = relay.map(({ container, machine }) => ({ container, machine }));
   const backend = containers.pop();
   const isOwnError = backend && (!call || call.server?.name === backend.container);

@@ -1,9 +1,9 @@
 /** The ranking and display of the finding that the user's request has failed. ../traits.ts explains each field. */
 import type { Finding, RequestEnd } from '../../../protocol/finding.ts';
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = {
-  told: ({ code, figures }, findings) =>
+export const traits: TraitOverrides = {
+  captionRole: ({ code, figures }, findings) =>
     code === 'request-failed' && (isUsersMistake(figures.end) || isUnrelated(figures.end, findings))
       ? 'as-answer'
       : 'as-symptom',

@@ -2,19 +2,19 @@
 import { t } from '@lingui/core/macro';
 import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { FindingFigures, RequestEnd } from '../../../protocol/finding.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import { type FindingTextBuilder, sentences } from '../../words/findings/words.ts';
 import { addressName, containerTitle, staleAddressText } from '../../words/names.ts';
 import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
-import { listOf, quoted } from '../../words/wording.ts';
+import { quoted, shortList } from '../../words/wording.ts';
 
-export const words: Words<'request-failed'> = ({ figures }) => {
+export const words: FindingTextBuilder<'request-failed'> = ({ figures }) => {
   const { server, end, call, owners } = figures;
-  const isLogShown = end.is === 'answered' && !call && isTelling(end.log);
+  const isLogShown = end.is === 'answered' && !call && isInformative(end.log);
   return {
     symptom: symptomOf(figures),
     cause: (end.is === 'dropped' && !end.detail && staleAddressText(owners, call && callerOf(call))) || endText(end),
     details: sentences(
-      end.is === 'answered' && isTelling(end.log) && statusText(end.status),
+      end.is === 'answered' && isInformative(end.log) && statusText(end.status),
       !isLogShown && server?.log && logText(server.name, server.log),
     ),
     command: server ? `docker logs --tail 20 ${server.container}` : 'docker service ls',
@@ -30,7 +30,7 @@ const callerOf = ({ from, caller }: NonNullable<Figures['call']>): string => (ca
 function symptomOf({ result, server, call, owners, relay, ...figures }: Figures): string {
   const status = String(result);
   if (relay) {
-    const [proxies, name] = [listOf(relay.proxies.map((one) => containerTitle(one))), containerTitle(relay.backend)];
+    const [proxies, name] = [shortList(relay.proxies.map((one) => containerTitle(one))), containerTitle(relay.backend)];
     return t`Your request went through ${proxies} to ${name}, which answered with HTTP ${status}.`;
   }
   if (call) {
@@ -53,7 +53,7 @@ function endText(end: RequestEnd): string {
   const service = 'service' in end ? end.service : '';
   switch (end.is) {
     case 'answered':
-      return isTelling(end.log) ? logText(end.server, end.log) : statusText(end.status);
+      return isInformative(end.log) ? logText(end.server, end.log) : statusText(end.status);
     case 'name-outside':
       return t`The name ${service} resolves only in containers on its networks, so from outside use a published port.`;
     case 'name-apart':
@@ -85,7 +85,7 @@ function endText(end: RequestEnd): string {
 }
 
 /** Returns false for an empty line and for one of an access log, which only repeats the request and its status. */
-const isTelling = (log: string): boolean => log !== '' && !/HTTP\/[\d.]+" \d{3}/.test(log);
+const isInformative = (log: string): boolean => log !== '' && !/HTTP\/[\d.]+" \d{3}/.test(log);
 
 function logText(name: string, log: string): string {
   // The time and the process come before the message, and would fill the caption.
@@ -105,7 +105,7 @@ function refusalText(refusal: ContainerRefusal): string {
   if (refusal.is === 'loopback')
     return t`It reached a container whose program listens only on 127.0.0.1, not on 0.0.0.0.`;
   if (refusal.is !== 'other-port') return t`It reached a container in which no program was listening.`;
-  const [port, ports] = [String(refusal.port), listOf(refusal.listening.map(String))];
+  const [port, ports] = [String(refusal.port), shortList(refusal.listening.map(String))];
   return t`It reached port ${port} of a container whose program listens on ${ports}.`;
 }
 

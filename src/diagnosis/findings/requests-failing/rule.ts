@@ -10,18 +10,18 @@ import { latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { earlyCallOf } from '../early-calls.ts';
 import {
-  explain,
-  type Failing,
-  GOSSIP,
+  type ExplainedRun,
+  explainRun,
+  FAILURE_COUNTS_FOR,
+  GOSSIP_DELAY,
   isNamed,
   isRefusedByProgram,
-  isSilent,
-  RECENT,
+  isServerSilent,
   resolves,
   shareNetwork,
-  targetOf,
+  targetServiceOf,
 } from '../failure-causes.ts';
-import { type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
+import { type FindingEntry, type FindingSet, type Rule, serviceSubject } from '../rule.ts';
 
 /** Without a known cause, it takes this many failures, and they count for less time once a request has succeeded. */
 const UNEXPLAINED_FROM = 3;
@@ -36,13 +36,13 @@ export const requestsFailing: Rule<'requests-failing'> = {
       const caller = situation.serviceWithId(from?.id ?? '');
       const restart = caller && restartAfter(connection, caller, situation);
       const isRecent = ({ at }: { at: Micros }): boolean =>
-        situation.now - at < RECENT || (restart !== undefined && at >= restart.from);
+        situation.now - at < FAILURE_COUNTS_FOR || (restart !== undefined && at >= restart.from);
       if (!isRecent(lastFailure) || earlyCallOf(connection, situation)) return [];
-      const service = targetOf(connection, situation);
+      const service = targetServiceOf(connection, situation);
       const subject = service ?? caller;
       if (!subject || (from?.kind === 'service' && !caller)) return [];
       const current = failures.filter(isRecent).flatMap((run) => {
-        const failing = explain({ run, port: target.port, caller, target: service }, situation, found);
+        const failing = explainRun({ run, port: target.port, caller, target: service }, situation, found);
         const { cause } = failing;
         const isCurrent = cause
           ? run.at >= cause.origin.at
@@ -57,10 +57,10 @@ export const requestsFailing: Rule<'requests-failing'> = {
         run.reason === 'name not found' &&
         caller &&
         service &&
-        situation.runningOf(service) > 0 &&
+        situation.runningCount(service) > 0 &&
         resolves(caller, service, target.host) &&
         !mayLackNetwork(caller, run, situation, found);
-      return toReport(current).map(({ run, cause, isPassedOn }) => ({
+      return runsToReport(current).map(({ run, cause, isPassedOn }) => ({
         severity: severityOf(cause, run, situation),
         // Nothing is known against the target, so the caller may have the wrong name, network or port.
         subject: serviceSubject(cause ? subject : (caller ?? subject)),
@@ -75,7 +75,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           reason: run.drop ?? run.reason,
           detail: run.detail,
           ...(run.refusal && { refusal: run.refusal }),
-          ...(from && ownerFigures(target.host, run, situation)),
+          ...(from && ownersField(target.host, run, situation)),
           ...(isUnlearned(run) && { isUnlearned: true as const }),
           ...(run.refusal &&
             service &&
@@ -85,17 +85,17 @@ export const requestsFailing: Rule<'requests-failing'> = {
           ...(isPassedOn && { isPassedOn }),
           ...(!from && otherHost(run, situation)),
           ...(!from && run.via && { via: run.via }),
-          ...(service && situation.withStaleCount.has(service.id) && { hasStaleTasks: true as const }),
+          ...(service && situation.servicesWithStaleCount.has(service.id) && { hasStaleTasks: true as const }),
           ...(run.drop === 'port not published' &&
             service &&
-            situation.runningOf(service) > 0 && { hasOnlyOldTasks: true as const }),
+            situation.runningCount(service) > 0 && { hasOnlyOldTasks: true as const }),
         },
       }));
     }),
 };
 
 /** Returns true if the request may have come from an old task of an update, which is on other networks. */
-function mayLackNetwork(caller: ServiceView, run: FailureRun, situation: Situation, found: Found): boolean {
+function mayLackNetwork(caller: ServiceView, run: FailureRun, situation: Situation, found: FindingSet): boolean {
   if (!found.get(caller.id, 'update-running', 'update-paused')) return false;
   const lacksOne = ({ service, interfaces }: EndpointView): boolean =>
     service === caller.id && !caller.networks?.every(({ id }) => interfaces.some(({ network }) => network === id));
@@ -106,7 +106,7 @@ function mayLackNetwork(caller: ServiceView, run: FailureRun, situation: Situati
   );
 }
 
-function ownerFigures(host: string, { via }: FailureRun, { snapshot }: Situation): { owners: AddressOwners } | null {
+function ownersField(host: string, { via }: FailureRun, { snapshot }: Situation): { owners: AddressOwners } | null {
   const owners = ownersOf(snapshot, host, via ?? null);
   return owners && { owners };
 }
@@ -133,11 +133,13 @@ function removalOf(
 }
 
 /** A server may be waiting for a request of its own, which shows its cause only when it times out. */
-const mayWaitForNetwork = (run: FailureRun, found: Found, { now }: Situation): boolean =>
-  isSilent(run) && now - run.since < 3 * RECENT && found.all.some(({ traits }) => traits.silencesRequests);
+const mayWaitForNetwork = (run: FailureRun, found: FindingSet, { now }: Situation): boolean =>
+  isServerSilent(run) &&
+  now - run.since < 3 * FAILURE_COUNTS_FOR &&
+  found.all.some(({ traits }) => traits.causesTimeouts);
 
 /** Keeps the oldest run of each cause. */
-function toReport(current: readonly Failing[]): Failing[] {
+function runsToReport(current: readonly ExplainedRun[]): ExplainedRun[] {
   const runs = current.toSorted((a, b) => a.run.since - b.run.since);
   // A service without tasks fails every request, whatever else is wrong.
   const total = runs.find(({ run, cause }) => cause?.subject.kind === 'service' && run.drop === 'port not published');
@@ -153,7 +155,7 @@ function toReport(current: readonly Failing[]): Failing[] {
 }
 
 /** Identifies a cause. The key stays the same when a silent node is marked Down. */
-const keyOf = ({ code, subject }: Entry): string => subject.id || code;
+const keyOf = ({ code, subject }: FindingEntry): string => subject.id || code;
 
 interface Restart {
   /** When the task that failed last was created. */
@@ -200,16 +202,20 @@ function isUnexplained(
   // No fault and no repair changes that a name is on another network.
   const isLasting = run.reason === 'name not found' && !shareNetwork(situation.serviceWithId(from?.id ?? ''), target);
   // Other requests go on failing for a while after their fault has been repaired.
-  const isNew = lastSuccessAt === null && !isSilent(run);
+  const isNew = lastSuccessAt === null && !isServerSilent(run);
   const repair = isNew || isLasting ? null : latest([history.lastRepair, ...returned.map(({ repaired }) => repaired)]);
-  return run.at > Math.max((change?.at ?? 0) + GOSSIP, repair ? repair.at + RECENT : 0);
+  return run.at > Math.max((change?.at ?? 0) + GOSSIP_DELAY, repair ? repair.at + FAILURE_COUNTS_FOR : 0);
 }
 
 /** Failures from a Down node count as passing for a while: requests in flight and idle connections fail late. */
-function severityOf(cause: Entry | null | undefined, { count }: FailureRun, { now, history }: Situation): Severity {
+function severityOf(
+  cause: FindingEntry | null | undefined,
+  { count }: FailureRun,
+  { now, history }: Situation,
+): Severity {
   const down =
     cause?.traits.harm === 'worked-around' && latest([cause.since, history.nodes.nodes.get(cause.subject.id)?.down]);
   const isPassing =
-    cause?.severity === 'progress' || (down && (now - down.at < 2 * RECENT || count < UNEXPLAINED_FROM));
+    cause?.severity === 'progress' || (down && (now - down.at < 2 * FAILURE_COUNTS_FOR || count < UNEXPLAINED_FROM));
   return isPassing ? 'progress' : 'problem';
 }

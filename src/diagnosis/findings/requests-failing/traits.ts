@@ -1,14 +1,14 @@
 /** The ranking and display of the finding that requests to a service keep failing. See ../traits.ts. */
 import { causeOf, failsRegardlessOfLoad } from '../relations.ts';
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = {
+export const traits: TraitOverrides = {
   harm: 'requests',
-  isFleeting: true,
+  isTransient: true,
   outage: 'requests',
-  told: 'by-cause',
+  captionRole: 'by-cause',
   // The caption would show the words of its cause, so it yields whenever an overload that causes it does.
-  yields(finding, findings) {
+  defersToOther(finding, findings) {
     const cause = causeOf(finding, findings);
     return cause !== undefined && failsRegardlessOfLoad(cause, findings);
   },

@@ -4,12 +4,12 @@ import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
 import { isBehind } from '../../../protocol/finding.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 import { addressName, staleAddressText } from '../../words/names.ts';
 import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
-import { listOf } from '../../words/wording.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'requests-failing'> = ({ subject: { name: service }, figures }, cause) => {
+export const words: FindingTextBuilder<'requests-failing'> = ({ subject: { name: service }, figures }, cause) => {
   const { from, target, detail } = figures;
   const port = String(figures.port);
   const entry =
@@ -49,7 +49,7 @@ function refusalText(refusal: ContainerRefusal): string {
   if (refusal.is === 'loopback')
     return t`They arrive, but the program listens only on 127.0.0.1, inside its container.`;
   if (refusal.is !== 'other-port') return t`They arrive, but no program listens on the target port.`;
-  const [port, ports] = [String(refusal.port), listOf(refusal.listening.map(String))];
+  const [port, ports] = [String(refusal.port), shortList(refusal.listening.map(String))];
   return plural(refusal.listening.length, {
     one: `They arrive at port ${port} of a task, whose program listens on port ${ports}.`,
     other: `They arrive at port ${port} of a task, whose program listens on ports ${ports}.`,

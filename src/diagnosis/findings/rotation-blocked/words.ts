@@ -1,8 +1,8 @@
 /** The user-facing text for the finding that a CA rotation waits for a node. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'rotation-blocked'> = ({ subject: { name: node }, figures: { hasLeft } }) => ({
+export const words: FindingTextBuilder<'rotation-blocked'> = ({ subject: { name: node }, figures: { hasLeft } }) => ({
   symptom: hasLeft
     ? t`The rotation of the root certificate cannot finish while an old entry of ${node} remains.`
     : t`The rotation of the root certificate cannot finish without ${node}.`,

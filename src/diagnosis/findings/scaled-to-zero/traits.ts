@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a service has zero replicas. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { harm: 'requested', told: 'by-recap', aspect: 'replicas' };
+export const traits: TraitOverrides = { harm: 'requested', captionRole: 'by-recap', category: 'replicas' };

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a database's tasks do not replicate. See ../traits.ts. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { told: 'for-recap' };
+export const traits: TraitOverrides = { captionRole: 'for-recap' };

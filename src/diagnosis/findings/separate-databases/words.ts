@@ -1,8 +1,11 @@
 /** The user-facing text for the finding that a database's tasks do not replicate. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'separate-databases'> = ({ subject: { name: service }, figures: { count } }) => ({
+export const words: FindingTextBuilder<'separate-databases'> = ({
+  subject: { name: service },
+  figures: { count },
+}) => ({
   ...(count === 1
     ? {
         symptom: t`The tasks of ${service} are separate servers on one data folder.`,

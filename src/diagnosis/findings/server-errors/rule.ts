@@ -1,6 +1,6 @@
 /** Every recent reply of a service is a server error. This rule reports that as a finding. */
 import { SECOND } from '../../facts/history/event-ref.ts';
-import { loadBehind, targetOf } from '../failure-causes.ts';
+import { loadBehind, targetServiceOf } from '../failure-causes.ts';
 import { type Rule, serviceSubject } from '../rule.ts';
 
 /** A load balancer goes round the tasks, so a few errors in a row may come from one of them. */
@@ -13,8 +13,8 @@ export const serverErrors: Rule<'server-errors'> = {
     (situation.snapshot.network?.connections ?? []).flatMap((connection) => {
       const { key, from, to, target, errorRun, lastSuccessAt, lastStatus } = connection;
       if (from || !errorRun || errorRun.count < IN_A_ROW || situation.now - (lastSuccessAt ?? 0) >= RECENT) return [];
-      const service = targetOf(connection, situation);
-      if (!service || service.id !== to?.id || situation.runningOf(service) <= 0) return [];
+      const service = targetServiceOf(connection, situation);
+      if (!service || service.id !== to?.id || situation.runningCount(service) <= 0) return [];
       // The failure of its own requests says more.
       if (found.withCode('requests-failing').some(({ figures }) => figures.from === service.name)) return [];
       if (loadBehind(service, situation, found)) return [];

@@ -1,9 +1,9 @@
 /** The ranking and display of the finding that a service answers with HTTP 5xx. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = {
+export const traits: TraitOverrides = {
   harm: 'requests',
   outage: 'requests',
   // The user's own failed request quotes the server's log.
-  yields: (_, findings) => findings.some(({ code }) => code === 'request-failed'),
+  defersToOther: (_, findings) => findings.some(({ code }) => code === 'request-failed'),
 };

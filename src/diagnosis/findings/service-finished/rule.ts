@@ -3,11 +3,11 @@
  * text for the user. `docker service ls` shows them as missing for ever.
  */
 import { earliest } from '../../facts/history/event-ref.ts';
-import { leftSlots } from '../left-slots.ts';
 import { serviceRule } from '../rule.ts';
+import { unrestartedSlots } from '../unrestarted-slots.ts';
 
 export const serviceFinished = serviceRule<'service-finished'>('api', (service, situation) => {
-  const slots = leftSlots(service, situation).filter(({ isFinished }) => isFinished);
+  const slots = unrestartedSlots(service, situation).filter(({ isFinished }) => isFinished);
   if (slots.length === 0) return null;
   return {
     severity: 'note',

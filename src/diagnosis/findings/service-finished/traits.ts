@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a service's tasks have finished. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { harm: 'requested' };
+export const traits: TraitOverrides = { harm: 'requested' };

@@ -1,8 +1,11 @@
 /** The user-facing text for the finding that a service's tasks have finished. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'service-finished'> = ({ subject: { name: service }, figures: { count, isGlobal } }) => ({
+export const words: FindingTextBuilder<'service-finished'> = ({
+  subject: { name: service },
+  figures: { count, isGlobal },
+}) => ({
   symptom: plural(count, {
     one: `A task of ${service} has finished with code 0.`,
     other: `# tasks of ${service} have finished with code 0.`,

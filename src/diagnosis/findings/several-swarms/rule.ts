@@ -5,22 +5,23 @@
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
 import type { Leadership } from '../../facts/history/raft-history.ts';
-import { CLUSTER, type Rule } from '../rule.ts';
+import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 
 export const severalSwarms: Rule<'several-swarms'> = {
   needs: 'simulator',
   find({ snapshot, managers, history, nodeWithId }) {
     const leadershipOf = ({ name }: MachineView): Leadership | undefined =>
       history.raft.leaderships.findLast(({ leader }) => leader === name);
-    const lacks = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
+    const omitsMember = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
     // A restart of the manager does not undo the forcing.
     const forcingOf = ({ name }: MachineView): EventRef | null | undefined =>
       history.raft.leaderships.findLast(({ leader, forced }) => leader === name && forced)?.forced;
     const wasForcedOut = (a: MachineView, b: MachineView): boolean =>
       isAfter(forcingOf(a), history.raft.admitted.get(b.nodeId ?? ''));
     // A leader that was removed while it was cut off still lists its successor, and soon steps down.
-    const hasDropped = (a: MachineView, b: MachineView): boolean => lacks(a, b) && (lacks(b, a) || wasForcedOut(a, b));
-    const isOwnMember = (one: MachineView): boolean => !lacks(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
+    const hasDropped = (a: MachineView, b: MachineView): boolean =>
+      omitsMember(a, b) && (omitsMember(b, a) || wasForcedOut(a, b));
+    const isOwnMember = (one: MachineView): boolean => !omitsMember(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
     const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
     // If all members were replaced while a leader was paused, it does not even list its successor.
     const wasRemovedFromOnlySwarm = ({ nodeId, raft }: MachineView): boolean =>
@@ -38,7 +39,7 @@ export const severalSwarms: Rule<'several-swarms'> = {
           isAfter(history.raft.founded, history.nodes.nodes.get(nodeId)?.joined),
       );
     // A swarm that was given up before the new one was founded matters only while it has workers.
-    const isStoppedRival = (one: MachineView): boolean =>
+    const isStoppedOtherManager = (one: MachineView): boolean =>
       one.role === 'manager' &&
       !one.raft &&
       !nodeWithId(one.nodeId ?? '') &&
@@ -47,20 +48,23 @@ export const severalSwarms: Rule<'several-swarms'> = {
     const waiting = managers.find(
       (one) =>
         leading.length > 0 &&
-        (isOwnMember(one) || isStoppedRival(one)) &&
-        leading.every((leader) => lacks(one, leader) && lacks(leader, one) && isFounder(leader)),
+        (isOwnMember(one) || isStoppedOtherManager(one)) &&
+        leading.every((leader) => omitsMember(one, leader) && omitsMember(leader, one) && isFounder(leader)),
     );
-    const heads = waiting ? [...leading, waiting] : leading;
-    const apart = heads.filter((a) => heads.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))));
-    if (apart.length < 2) return [];
+    const representatives = waiting ? [...leading, waiting] : leading;
+    const separate = representatives.filter((a) =>
+      representatives.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))),
+    );
+    if (separate.length < 2) return [];
     const figures = {
-      leaders: apart.map(({ name }) => name),
+      leaders: separate.map(({ name }) => name),
       ...(waiting && { isLeaderless: true as const }),
       shown: snapshot.quorum?.leader ?? null,
-      forced: apart.find((a) => apart.some((b) => a !== b && wasForcedOut(a, b) && !lacks(b, a)))?.name ?? null,
+      forced:
+        separate.find((a) => separate.some((b) => a !== b && wasForcedOut(a, b) && !omitsMember(b, a)))?.name ?? null,
     };
-    const split = latest([...apart.map(forcingOf), history.raft.founder ? history.raft.founded : null]);
-    const since = split ?? latest(apart.map(leadershipOf));
-    return [{ severity: 'problem', subject: CLUSTER, since, figures }];
+    const split = latest([...separate.map(forcingOf), history.raft.founder ? history.raft.founded : null]);
+    const since = split ?? latest(separate.map(leadershipOf));
+    return [{ severity: 'problem', subject: CLUSTER_SUBJECT, since, figures }];
   },
 };

@@ -1,11 +1,11 @@
 /** The user-facing text for the finding that the hosts form separate swarms. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
-import { listOf } from '../../words/wording.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'several-swarms'> = ({ figures }) => {
+export const words: FindingTextBuilder<'several-swarms'> = ({ figures }) => {
   const { shown, forced } = figures;
-  const leaders = listOf(figures.leaders);
+  const leaders = shortList(figures.leaders);
   return {
     symptom: figures.isLeaderless
       ? t`${leaders} are managers of separate swarms.`

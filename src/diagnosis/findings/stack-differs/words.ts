@@ -1,10 +1,10 @@
 /** The user-facing text for the finding that a stack differs from its file. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
-import { code, listOf } from '../../words/wording.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import { code, shortList } from '../../words/wording.ts';
 
-export const words: Words<'stack-differs'> = ({ subject, figures }) => {
-  const [services, names] = [listOf(figures.services), listOf(figures.names.map(code))];
+export const words: FindingTextBuilder<'stack-differs'> = ({ subject, figures }) => {
+  const [services, names] = [shortList(figures.services), shortList(figures.names.map(code))];
   const command = `docker service inspect --pretty ${subject.name}`;
   switch (figures.is) {
     case 'left-behind':

@@ -6,7 +6,7 @@
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { SECOND, toSeconds } from '../../facts/history/event-ref.ts';
-import { machineSubject, type Report, type Rule, serviceSubject } from '../rule.ts';
+import { machineSubject, type Rule, type RuleReport, serviceSubject } from '../rule.ts';
 
 /** A program that handles the signal has usually exited by then. */
 const NOTICEABLE = 2 * SECOND;
@@ -14,12 +14,12 @@ const NOTICEABLE = 2 * SECOND;
 export const stopWaiting: Rule<'stop-waiting'> = {
   needs: 'simulator',
   find(situation) {
-    const { withAilingContainers, now } = situation;
+    const { withAbnormalContainers, now } = situation;
     // The snapshot lacks the services of a second swarm.
-    const isElsewhere = (machine: MachineView): boolean => situation.strays.includes(machine);
-    const oldest = new Map<string, Report<'stop-waiting'>>();
+    const isElsewhere = (machine: MachineView): boolean => situation.unlistedMachines.includes(machine);
+    const oldest = new Map<string, RuleReport<'stop-waiting'>>();
     const counts = new Map<string, number>();
-    for (const machine of withAilingContainers)
+    for (const machine of withAbnormalContainers)
       for (const { name, taskId, stopping, isFinishing } of machine.containers) {
         if (!stopping || !machine.power || now - stopping.since < NOTICEABLE || now > stopping.killAt) continue;
         const task = situation.tasks.get(taskId ?? '');

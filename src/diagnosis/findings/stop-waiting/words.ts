@@ -1,10 +1,10 @@
 /** The user-facing text for the finding that a container is slow to stop. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { shortContainerName } from '../../words/docker-terms.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 import { duration } from '../../words/wording.ts';
 
-export const words: Words<'stop-waiting'> = ({
+export const words: FindingTextBuilder<'stop-waiting'> = ({
   figures: { container: name, node, isTask, isRemoved, isFinishing, signal, graceSeconds },
 }) => {
   const [container, grace] = [shortContainerName(name), duration(graceSeconds)];

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import type { Finding } from '../../../protocol/finding.ts';
 import { faultOfForm } from '../../../testing/fixtures/ui/brevity.ts';
-import { wordsOf } from '../finding-words.ts';
-import { CLUSTER } from '../rule.ts';
+import { findingTextOf } from '../finding-words.ts';
+import { CLUSTER_SUBJECT } from '../rule.ts';
 
 // Only a watched swarm has this finding, so no move leads to it.
 test.each([
@@ -13,8 +13,8 @@ test.each([
   ['refused', /^The swarm cannot be read from m1.*It failed/],
 ])('a watched swarm: %s', (cause, says) => {
   const figures = { cause, reason: 'It failed. Use docker swarm init.', manager: 'm1', wasRead: true };
-  const { symptom: lead, cause: rest } = wordsOf(
-    { code: 'swarm-unreadable', subject: CLUSTER, figures } as Finding,
+  const { symptom: lead, cause: rest } = findingTextOf(
+    { code: 'swarm-unreadable', subject: CLUSTER_SUBJECT, figures } as Finding,
     [],
   );
   expect(`${lead} ${rest}`).toMatch(says);

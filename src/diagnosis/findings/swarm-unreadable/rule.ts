@@ -1,5 +1,5 @@
 /** The watched swarm does not answer, or its manager knows of no leader. Nothing else is known about it then. */
-import { CLUSTER, type Rule } from '../rule.ts';
+import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 
 export const swarmUnreadable: Rule<'swarm-unreadable'> = {
   needs: 'nothing',
@@ -7,6 +7,6 @@ export const swarmUnreadable: Rule<'swarm-unreadable'> = {
     if (!stale || stale.cause === 'lost-quorum') return [];
     const { cause, reason, manager, since, lastGoodAt } = stale;
     const figures = { cause, reason, manager, wasRead: lastGoodAt !== null };
-    return [{ severity: 'problem', subject: CLUSTER, since: { id: 0, at: since }, figures }];
+    return [{ severity: 'problem', subject: CLUSTER_SUBJECT, since: { id: 0, at: since }, figures }];
   },
 };

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a real swarm cannot be read. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { harm: 'swarm', outage: 'unreadable' };
+export const traits: TraitOverrides = { harm: 'swarm', outage: 'unreadable' };

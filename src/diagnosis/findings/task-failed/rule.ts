@@ -1,6 +1,6 @@
 /** A task has exited or was killed, and is being replaced. The finding lasts until the replacement has settled. */
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { exitFigures } from '../../facts/situation/slot-failures.ts';
+import { exitDetails } from '../../facts/situation/slot-failures.ts';
 import { exitCauses } from '../exit-causes.ts';
 import { serviceRule } from '../rule.ts';
 
@@ -18,7 +18,7 @@ export const taskFailed = serviceRule<'task-failed'>('api', (service, situation,
     since: failure,
     causes: exitCauses(service, failure, situation, found),
     figures: {
-      ...exitFigures(record, failure, nameOf(current)),
+      ...exitDetails(record, failure, nameOf(current)),
       ...(others.length > 0 && { others: others.length }),
       ...(isStartedAgain && { isStartedAgain }),
     },

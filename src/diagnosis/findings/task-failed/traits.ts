@@ -1,9 +1,9 @@
 /** The ranking and display of the finding that a task has exited or was killed. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = {
+export const traits: TraitOverrides = {
   harm: 'tasks',
-  isFleeting: true,
+  isTransient: true,
   outage: 'tasks',
   shortage: { order: 120, isDeadEnd: false },
 };

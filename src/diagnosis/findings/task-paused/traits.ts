@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a task's container is paused. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { harm: 'tasks', shortage: { order: 50, isDeadEnd: true }, silencesRequests: true };
+export const traits: TraitOverrides = { harm: 'tasks', shortage: { order: 50, isDeadEnd: true }, causesTimeouts: true };

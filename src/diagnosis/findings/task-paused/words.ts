@@ -1,10 +1,10 @@
 /** The user-facing text for the finding that a task's container is paused. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
-import { run } from '../../words/findings/remedy.ts';
-import type { Words } from '../../words/findings/words.ts';
+import { runCommand } from '../../words/findings/remedy.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 import { taskName } from '../../words/names.ts';
 
-export const words: Words<'task-paused'> = ({
+export const words: FindingTextBuilder<'task-paused'> = ({
   subject: { name: service },
   figures: { task, node, container, others },
 }) => ({
@@ -15,7 +15,7 @@ export const words: Words<'task-paused'> = ({
   cause: t`Swarm still counts the task as running, and a request that goes to it gets no answer.`,
   command: 'docker ps',
   host: node,
-  remedy: run(`docker unpause ${container}`, { host: node }),
+  remedy: runCommand(`docker unpause ${container}`, { host: node }),
 });
 
 const severalText = (count: number, service: string, task: string): string =>

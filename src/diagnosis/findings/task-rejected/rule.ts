@@ -5,7 +5,7 @@ import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { type EventRef, earliest, isAfter } from '../../facts/history/event-ref.ts';
-import { isOfSpec } from '../../facts/history/task-record.ts';
+import { hasCurrentSpec } from '../../facts/history/task-record.ts';
 import { similarImage } from '../../facts/similar-image.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob, type SlotFailure } from '../../facts/situation/slot-failures.ts';
@@ -83,7 +83,7 @@ function onHealthyDisk(
         one.failure?.kind === 'rejected' &&
         !one.failure.wasDiskFull &&
         one.failure.streakSince === streakSince &&
-        isOfSpec(one, specChanged),
+        hasCurrentSpec(one, specChanged),
     );
     if (record?.failure) return { record, failure: record.failure };
   }
@@ -92,8 +92,8 @@ function onHealthyDisk(
 
 /** Returns the job's earliest rejection. A job tries its slots in turn, so that can be in any of them. */
 function firstRejection(service: ServiceView, situation: Situation): EventRef | null {
-  const { troubled = [], changed } = situation.historyOf(service) ?? {};
-  const failures = [...troubled].map((slot) => slot.findLast(({ failure }) => failure)?.failure);
+  const { failedSlots = [], changed } = situation.historyOf(service) ?? {};
+  const failures = [...failedSlots].map((slot) => slot.findLast(({ failure }) => failure)?.failure);
   return earliest(
     failures.map((failure) =>
       failure?.kind === 'rejected' && isAfter(failure.streakSince, changed) ? failure.streakSince : null,

@@ -3,11 +3,11 @@ import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { bindAdvice, loginAdvice, platformAdvice } from '../../words/container-remedies.ts';
 import { errorText, shortImageName } from '../../words/docker-terms.ts';
-import { run } from '../../words/findings/remedy.ts';
-import { type Explanation, explanationOf, type Words } from '../../words/findings/words.ts';
+import { runCommand } from '../../words/findings/remedy.ts';
+import { type Explanation, explanationOf, type FindingTextBuilder } from '../../words/findings/words.ts';
 import { taskName } from '../../words/names.ts';
 
-export const words: Words<'task-rejected'> = ({ subject: { name: service }, figures }) => {
+export const words: FindingTextBuilder<'task-rejected'> = ({ subject: { name: service }, figures }) => {
   const { count } = figures;
   const task = taskName(figures.task, figures.node);
   return {
@@ -45,7 +45,7 @@ function rejection(
         details: !similar && t`Last error: “${error}”.`,
         remedy: [
           similar
-            ? run(`docker service update --image ${similar} ${service}`)
+            ? runCommand(`docker service update --image ${similar} ${service}`)
             : t`Check the name and the tag with \`docker pull ${image}\`.`,
           t`In a stack, correct the file too. An image that you built has to be pushed to a registry.`,
         ],

@@ -5,7 +5,7 @@ import { predecessorOf, type TaskRecord } from '../../facts/history/task-record.
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import { hasEnded } from '../../facts/situation/task-index.ts';
-import { type Entry, type Found, serviceRule } from '../rule.ts';
+import { type FindingEntry, type FindingSet, serviceRule } from '../rule.ts';
 
 /** An election, the wait for a silent node, a pull and a health check fit into this time. */
 const STARTS_WITHIN = 180 * SECOND;
@@ -14,7 +14,7 @@ const SAMPLE = 32;
 
 interface Gap {
   since: EventRef | null | undefined;
-  cause: Entry | undefined;
+  cause: FindingEntry | undefined;
   /** The host of a task that the managers still count, even if no finding is about it. */
   node?: string | null;
   /** The slot's last task never ran, so its node has taken nothing away. */
@@ -27,9 +27,9 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   const dead = situation.deadTasks.filter(({ task }) => task.serviceId === id);
   const running = counted - dead.length;
   if (isJob(service) || running >= desired) return null;
-  const lost = dead.filter(({ task }) => !situation.recordOf(task)?.failure);
+  const lost = dead.filter(({ task }) => !situation.taskRecordOf(task)?.failure);
   const isUpdating = situation.reach.hasQuorum && found.get(id, 'update-running')?.severity === 'progress';
-  const accounted = accountedFor(service, situation, found);
+  const accounted = countExplainedElsewhere(service, situation, found);
   const isExpected = desired - running <= accounted || isUpdating;
   if (isExpected && lost.length === 0) return null;
 
@@ -48,9 +48,9 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
     ({ nodeId }) => found.absenceOf(nodeId) && situation.nodeWithId(nodeId ?? '')?.state !== 'down',
   )?.machine;
   const isStarting = waiting.some((task) => !hasEnded(task));
-  const step = waiting.every(situation.awaitsCheck) ? 'health' : 'start';
+  const step = waiting.every(situation.awaitsHealthCheck) ? 'health' : 'start';
   const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : isStarting ? step : null;
-  const isStopping = waiting.some((task) => isBehindRunning(task, situation, found));
+  const isStopping = waiting.some((task) => waitsForPredecessor(task, situation, found));
   const unreported = situation.hasLeader ? 0 : waiting.filter((task) => situation.hasContainer(task)).length;
   const paused = situation.pausedTasks.filter(
     ({ task }) => task.serviceId === id && situation.nodeWithId(task.nodeId ?? '')?.state !== 'down',
@@ -72,9 +72,9 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
       ...(lostOn.length > 1 && { lostOn }),
       ...(paused > 0 && { paused }),
       ...(isStopping && { isStopping }),
-      ...(waitsFor === 'start' && !isStopping && waiting.every(situation.awaitsDelay) && { isDelayed: true }),
+      ...(waitsFor === 'start' && !isStopping && waiting.every(situation.awaitsRestartDelay) && { isDelayed: true }),
       ...(!situation.reach.hasQuorum && isOutdated(service, situation) && { isOutdated: true }),
-      ...(situation.withStaleCount.has(id) && { hasStaleCount: true }),
+      ...(situation.servicesWithStaleCount.has(id) && { hasStaleCount: true }),
       ...(accounted > 0 && { hasOtherReason: true }),
       ...(unreported > 0 && { unreported }),
       ...(limit && { limit }),
@@ -90,13 +90,13 @@ function isOutdated(service: ServiceView, situation: Situation): boolean {
     scaled.to !== null &&
     scaled.to !== service.desired &&
     !situation.history.proposals.has(scaled.extended.id);
-  return isMissed || situation.withUnknownTasks.has(service.name);
+  return isMissed || situation.servicesWithUnknownTasks.has(service.name);
 }
 
-const COUNTED = ['unschedulable', 'unallocated', 'not-restarted', 'service-finished'] as const;
+const EXPLAINING_CODES = ['unschedulable', 'unallocated', 'not-restarted', 'service-finished'] as const;
 
-function accountedFor(service: ServiceView, situation: Situation, found: Found): number {
-  const stuck = COUNTED.reduce((sum, code) => sum + (found.get(service.id, code)?.figures.count ?? 0), 0);
+function countExplainedElsewhere(service: ServiceView, situation: Situation, found: FindingSet): number {
+  const stuck = EXPLAINING_CODES.reduce((sum, code) => sum + (found.get(service.id, code)?.figures.count ?? 0), 0);
   const unhealthy = situation.failingChecks.filter(
     ({ task }) => task.serviceId === service.id && task.state !== 'running',
   );
@@ -106,8 +106,8 @@ function accountedFor(service: ServiceView, situation: Situation, found: Found):
   return stuck + failed.length + unhealthy.length;
 }
 
-function isBehindRunning(task: TaskView, situation: Situation, found: Found): boolean {
-  const record = situation.recordOf(task);
+function waitsForPredecessor(task: TaskView, situation: Situation, found: FindingSet): boolean {
+  const record = situation.taskRecordOf(task);
   const before = record && predecessorOf(record);
   return Boolean(
     before?.running && before.stopped && !before.exited && !before.ended && !found.absenceOf(before.nodeId),
@@ -125,8 +125,8 @@ function lastHolder(record: TaskRecord): TaskRecord | undefined {
 }
 
 /** A slot is empty from the end of its previous container, or else from its new task's creation. */
-function gapBefore(task: TaskView, situation: Situation, found: Found): Gap {
-  const record = situation.recordOf(task);
+function gapBefore(task: TaskView, situation: Situation, found: FindingSet): Gap {
+  const record = situation.taskRecordOf(task);
   if (!record) return { since: null, cause: undefined };
   // The task has run, and the shown store is older than that.
   if (record.running && !hasEnded(task))

@@ -1,4 +1,4 @@
 /** The ranking and display of the finding that a service runs too few tasks. ../traits.ts explains each field. */
-import type { OwnTraits } from '../traits.ts';
+import type { TraitOverrides } from '../traits.ts';
 
-export const traits: OwnTraits = { harm: 'tasks', isFleeting: true, outage: 'tasks' };
+export const traits: TraitOverrides = { harm: 'tasks', isTransient: true, outage: 'tasks' };

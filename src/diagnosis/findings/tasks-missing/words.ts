@@ -1,9 +1,9 @@
 /** The user-facing text for the finding that a service runs too few tasks. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'tasks-missing'> = ({ subject: { name: service }, figures }) => {
+export const words: FindingTextBuilder<'tasks-missing'> = ({ subject: { name: service }, figures }) => {
   const { running, desired, isOutdated } = figures;
   return {
     symptom: isOutdated

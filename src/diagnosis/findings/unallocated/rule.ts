@@ -4,7 +4,7 @@ import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, SECOND } from '../../facts/history/event-ref.ts';
 import type { NodeRecord } from '../../facts/history/node-history.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { type Report, serviceRule } from '../rule.ts';
+import { type RuleReport, serviceRule } from '../rule.ts';
 
 const STUCK_AFTER = 3 * SECOND;
 
@@ -15,11 +15,11 @@ export const unallocated = serviceRule<'unallocated'>('api', (service, situation
     .waiting(service.id)
     .filter(({ id, state, since }) => state === 'new' && situation.now - createdAt(id, since) >= STUCK_AFTER);
   const [task] = stuck;
-  if (!task) return ofNodes(service, situation);
-  const record = situation.recordOf(task);
-  const own = record?.unallocated?.reason;
+  if (!task) return nodeAddressReport(service, situation);
+  const record = situation.taskRecordOf(task);
+  const taskReason = record?.unallocated?.reason;
   const ofService = situation.historyOf(service)?.unallocated;
-  const reason = (own?.code === 'service-pending' ? (ofService ?? own) : own) ?? ofService ?? null;
+  const reason = (taskReason?.code === 'service-pending' ? (ofService ?? taskReason) : taskReason) ?? ofService ?? null;
   // Without the allocator's word, the task may only be waiting for a leader.
   if (!reason && !situation.isWatched) return null;
   const network =
@@ -27,34 +27,40 @@ export const unallocated = serviceRule<'unallocated'>('api', (service, situation
   const ofNetwork = network && situation.history.networks.get(network.id)?.unallocated;
   return {
     severity: 'problem',
-    since: earliest(stuck.map((one) => situation.recordOf(one)?.created)) ?? situation.historyOf(service)?.changed,
+    since: earliest(stuck.map((one) => situation.taskRecordOf(one)?.created)) ?? situation.historyOf(service)?.changed,
     event: record?.unallocated?.id,
-    figures: { ...taskFigures(task), count: stuck.length, reason, ...(ofNetwork && { ofNetwork }) },
+    figures: { ...taskFields(task), count: stuck.length, reason, ...(ofNetwork && { ofNetwork }) },
   };
 });
 
-const taskFigures = (task: TaskView): { task: string; taskId: string; node?: string } => ({
+const taskFields = (task: TaskView): { task: string; taskId: string; node?: string } => ({
   task: nameOf(task),
   taskId: task.id,
   ...(task.machine && { node: task.machine }),
 });
 
 /** Reports tasks that wait for their node's address. Once the agent rejects them, `task-rejected` takes over. */
-function ofNodes(service: ServiceView, situation: Situation): Omit<Report<'unallocated'>, 'subject'> | null {
-  const stuck = situation.tasks.waiting(service.id).filter((task) => lackOfNode(task, situation));
+function nodeAddressReport(
+  service: ServiceView,
+  situation: Situation,
+): Omit<RuleReport<'unallocated'>, 'subject'> | null {
+  const stuck = situation.tasks.waiting(service.id).filter((task) => missingNodeAddress(task, situation));
   const [task] = stuck;
-  const wait = task && lackOfNode(task, situation);
+  const wait = task && missingNodeAddress(task, situation);
   if (!task || !wait || situation.failuresOf(service).some(({ failure }) => failure.kind === 'rejected')) return null;
   return {
     severity: 'problem',
-    since: earliest(stuck.map((one) => situation.recordOf(one)?.created)) ?? wait,
+    since: earliest(stuck.map((one) => situation.taskRecordOf(one)?.created)) ?? wait,
     event: wait.id,
-    figures: { ...taskFigures(task), count: stuck.length, reason: wait.reason, isOfNode: true },
+    figures: { ...taskFields(task), count: stuck.length, reason: wait.reason, isOfNode: true },
   };
 }
 
 /** Returns the allocator's report if the task is stuck in Preparing, because its node lacks a network address. */
-export function lackOfNode({ state, nodeId, serviceId }: TaskView, situation: Situation): NodeRecord['unallocated'] {
+export function missingNodeAddress(
+  { state, nodeId, serviceId }: TaskView,
+  situation: Situation,
+): NodeRecord['unallocated'] {
   const { history, snapshot, now } = situation;
   const wait = state === 'preparing' ? history.nodes.nodes.get(nodeId ?? '')?.unallocated : null;
   if (wait?.reason.code !== 'subnet-full' || now - wait.at < STUCK_AFTER) return null;

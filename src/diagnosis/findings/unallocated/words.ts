@@ -2,11 +2,11 @@
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { taskStateText } from '../../words/docker-terms.ts';
-import type { Explanation, Words } from '../../words/findings/words.ts';
+import type { Explanation, FindingTextBuilder } from '../../words/findings/words.ts';
 import { taskName } from '../../words/names.ts';
 import { allocationFailureText } from '../../words/reasons.ts';
 
-export const words: Words<'unallocated'> = ({ subject: { name: service }, figures }) => {
+export const words: FindingTextBuilder<'unallocated'> = ({ subject: { name: service }, figures }) => {
   const { count } = figures;
   const task = taskName(figures.task, figures.node);
   const state = taskStateText(figures.isOfNode ? 'preparing' : 'new');

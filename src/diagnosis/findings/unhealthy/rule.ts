@@ -6,7 +6,7 @@
 import { isBehind } from '../../../protocol/finding.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { unreachedBy } from '../exit-causes.ts';
+import { unreachedHostOf } from '../exit-causes.ts';
 import { loadBehind } from '../failure-causes.ts';
 import { serviceRule } from '../rule.ts';
 
@@ -15,7 +15,7 @@ const TIMEOUT = /timeout|timed out/i;
 export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation, found) => {
   const load = loadBehind(service, situation, found);
   /** A check may also wait for a service further back. */
-  const byLoad = (taskId: string, node: string | null, output: string): { isOverloaded: true } | undefined =>
+  const overloadField = (taskId: string, node: string | null, output: string): { isOverloaded: true } | undefined =>
     hadLongQueue(taskId, node, situation) ||
     (load && isBehind(load) && load.subject.id !== service.id && TIMEOUT.test(output))
       ? { isOverloaded: true }
@@ -35,8 +35,8 @@ export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation, fo
         stopped: failure.streak,
         ...(others.length > 0 && { others: others.length }),
         output: failure.checkOutput,
-        ...byLoad(record.id, record.node, failure.checkOutput),
-        ...unreachedBy(service, failure.at, situation),
+        ...overloadField(record.id, record.node, failure.checkOutput),
+        ...unreachedHostOf(service, failure.at, situation),
       },
     };
   }
@@ -54,8 +54,8 @@ export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation, fo
       stopped: 0,
       ...(more.length > 0 && { others: more.length }),
       output,
-      ...byLoad(task.id, task.machine, output),
-      ...unreachedBy(service, situation.now, situation, since),
+      ...overloadField(task.id, task.machine, output),
+      ...unreachedHostOf(service, situation.now, situation, since),
     },
   };
 });

@@ -1,10 +1,10 @@
 /** The user-facing text for the finding that a task fails its health check. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 import { taskName } from '../../words/names.ts';
 
-export const words: Words<'unhealthy'> = ({ figures }) => {
+export const words: FindingTextBuilder<'unhealthy'> = ({ figures }) => {
   const { task: name, node, stopped, output } = figures;
   const task = taskName(name, node);
   const effect =

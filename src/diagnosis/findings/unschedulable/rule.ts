@@ -16,10 +16,10 @@ const STUCK_AFTER = SECOND;
 const STUCK_BEHIND_ANOTHER_AFTER = 30 * SECOND;
 
 /** These filters may have refused a node only for a task that has stopped since. */
-const OF_ROOM: readonly SchedulerFilter[] = ['resources', 'host-ports', 'max-replicas'];
+const CAPACITY_FILTERS: readonly SchedulerFilter[] = ['resources', 'host-ports', 'max-replicas'];
 
 /** How SwarmKit's filters explain a refusal. A watched (real) swarm reports nothing else. */
-const PHRASES: Record<SchedulerFilter, string> = {
+const FILTER_MESSAGES: Record<SchedulerFilter, string> = {
   ready: 'not available for new tasks',
   resources: 'insufficient resources',
   plugins: 'missing plugin',
@@ -32,36 +32,39 @@ const PHRASES: Record<SchedulerFilter, string> = {
 
 export const unschedulable = serviceRule<'unschedulable'>('api', (service, situation, found) => {
   const waiting = situation.tasks.waiting(service.id);
-  const mayGetRoom = waiting.some(({ err }) => lacksRoom(err)) && isMakingRoom(service, situation);
-  const stuck = waiting.filter((task) => isStuck(task, mayGetRoom, situation));
+  const mayGetCapacity = waiting.some(({ err }) => lacksCapacity(err)) && isFreeingCapacity(service, situation);
+  const stuck = waiting.filter((task) => isStuck(task, mayGetCapacity, situation));
   const specChanged = situation.historyOf(service)?.specChanged ?? null;
-  const isCurrent = (one: TaskView): boolean => !isAfter(specChanged, situation.recordOf(one)?.created ?? specChanged);
+  const isCurrent = (one: TaskView): boolean =>
+    !isAfter(specChanged, situation.taskRecordOf(one)?.created ?? specChanged);
   const task = stuck.find(isCurrent) ?? stuck[0];
   if (!task) return null;
   const update = service.updateStatus?.state ?? 'completed';
   const isOutdated = !isCurrent(task) && !update.endsWith('completed');
   const outdated = isCurrent(task) ? stuck.filter((one) => !isCurrent(one)).length : 0;
   const recent = waiting.filter(({ state, err }) => state === 'pending' && err).length - stuck.length;
-  const unfit = situation.recordOf(task)?.unfit;
+  const unfit = situation.taskRecordOf(task)?.unfit;
   if (awaitsUnknownNode(unfit?.detail, situation)) return null;
-  const unavailableBut = (ignored: readonly SchedulerFilter[]): Unavailable[] =>
+  const unavailableIgnoring = (ignored: readonly SchedulerFilter[]): Unavailable[] =>
     unavailableNodes(unfit, ignored, situation).filter(({ id }) => !losesPortOn(id, service, situation));
-  const unavailable = unavailableBut([]);
+  const unavailable = unavailableIgnoring([]);
   const hasFreed = ({ id, is }: Unavailable): boolean =>
     situation.history.services
-      .on(id)
+      .tasksOn(id)
       .some(({ stopped, ended }) => isAfter(ended, unfit?.last) || (is === 'down' && stopped && !ended));
-  const crowded = unavailable.length > 0 ? [] : unavailableBut(OF_ROOM).filter(hasFreed);
-  const filters = (Object.keys(PHRASES) as SchedulerFilter[]).filter((filter) => task.err.includes(PHRASES[filter]));
+  const crowded = unavailable.length > 0 ? [] : unavailableIgnoring(CAPACITY_FILTERS).filter(hasFreed);
+  const filters = (Object.keys(FILTER_MESSAGES) as SchedulerFilter[]).filter((filter) =>
+    task.err.includes(FILTER_MESSAGES[filter]),
+  );
   const rival =
     filters.includes('host-ports') && situation.snapshot.services.find((other) => sharesHostPort(service, other));
   return {
     severity: 'problem',
     // Not every refusal has an event, and the history keeps only the newest tasks of a slot.
     since:
-      earliest(stuck.map((one) => situation.recordOf(one)).map((record) => record?.unfit ?? record?.created)) ??
+      earliest(stuck.map((one) => situation.taskRecordOf(one)).map((record) => record?.unfit ?? record?.created)) ??
       situation.historyOf(service)?.lastEvent,
-    isUndated: stuck.some((one) => situation.recordOf(one)?.slot.at(-2)?.unfit),
+    isUndated: stuck.some((one) => situation.taskRecordOf(one)?.slot.at(-2)?.unfit),
     event: unfit?.last.id,
     causes: unavailable.map(({ id, is }) => (is === 'drain' ? found.get(id, 'node-drained') : found.absenceOf(id))),
     figures: {
@@ -81,7 +84,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       ...(outdated > 0 && { outdated }),
       ...(recent > 0 && { recent }),
       ...(isOutdated && update.endsWith('paused') && { isPaused: true }),
-      ...(stuck.every((one) => waitsForOwnPlace(one, service, filters, situation)) && { isBehindOld: true }),
+      ...(stuck.every((one) => isBlockedByPredecessor(one, service, filters, situation)) && { isBehindOld: true }),
       ...(rival && { portRival: rival.name }),
       ...(service.mode.startsWith('global') && { isGlobal: true }),
     },
@@ -113,13 +116,13 @@ function losesPortOn(nodeId: string, service: ServiceView, situation: Situation)
 }
 
 /** With `start-first`, the old task keeps its ports, its reservations and its place until the new one runs. */
-function waitsForOwnPlace(
+function isBlockedByPredecessor(
   task: TaskView,
   { desired, constraints }: ServiceView,
   filters: readonly SchedulerFilter[],
   situation: Situation,
 ): boolean {
-  const record = situation.recordOf(task);
+  const record = situation.taskRecordOf(task);
   const before = record?.isOfUpdate ? situation.tasks.get(predecessorOf(record)?.id ?? '') : undefined;
   if (!before || !isRunning(before)) return false;
   const suitable = situation.snapshot.nodes.filter(
@@ -138,17 +141,18 @@ function waitsForOwnPlace(
   );
 }
 
-const lacksRoom = (error: string): boolean => OF_ROOM.some((filter) => error.includes(PHRASES[filter]));
+const lacksCapacity = (error: string): boolean =>
+  CAPACITY_FILTERS.some((filter) => error.includes(FILTER_MESSAGES[filter]));
 
-function isStuck(task: TaskView, mayGetRoom: boolean, situation: Situation): boolean {
+function isStuck(task: TaskView, mayGetCapacity: boolean, situation: Situation): boolean {
   if (task.state !== 'pending' || !task.err) return false;
-  const record = situation.recordOf(task);
+  const record = situation.taskRecordOf(task);
   const before = record && predecessorOf(record);
   const isBehind =
-    lacksRoom(task.err) &&
+    lacksCapacity(task.err) &&
     before?.running &&
     !before.ended &&
-    (before.stopped || mayGetRoom) &&
+    (before.stopped || mayGetCapacity) &&
     situation.nodeWithId(before.nodeId ?? '')?.state === 'ready';
   // The scheduler tries again once the other one has ended.
   const since = Math.max(record?.unfit?.at ?? task.since, before?.ended?.at ?? 0);
@@ -156,13 +160,13 @@ function isStuck(task: TaskView, mayGetRoom: boolean, situation: Situation): boo
 }
 
 /** With `start-first`, room becomes free only after the new task of another slot has started. */
-function isMakingRoom(service: ServiceView, situation: Situation): boolean {
-  const isMoving = ({ nodeId, running, stopped, ended }: TaskRecord): boolean =>
+function isFreeingCapacity(service: ServiceView, situation: Situation): boolean {
+  const isStartingOrStopping = ({ nodeId, running, stopped, ended }: TaskRecord): boolean =>
     nodeId !== null && !ended && (!running || stopped !== null);
   const runsTwoTasks = (slot: readonly TaskRecord[]): boolean =>
     slot.filter(({ running, ended }) => running && !ended).length > 1;
   const { slots } = situation.historyOf(service) ?? {};
-  return [...(slots?.values() ?? [])].some((slot) => slot.some(isMoving) || runsTwoTasks(slot));
+  return [...(slots?.values() ?? [])].some((slot) => slot.some(isStartingOrStopping) || runsTwoTasks(slot));
 }
 
 /** A node that is only Unknown suits the task as soon as a leader hears from it. */

@@ -2,16 +2,16 @@
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
-import { activate, type Remedy, run, stepsOf } from '../../words/findings/remedy.ts';
+import { activateNode, type Remedy, runCommand, stepsOf } from '../../words/findings/remedy.ts';
 import { constraintRemedy } from '../../words/findings/service-words.ts';
-import { type Prevention, sentences, type Words } from '../../words/findings/words.ts';
+import { type FindingTextBuilder, type Prevention, sentences } from '../../words/findings/words.ts';
 import { taskName } from '../../words/names.ts';
 import { requirementText } from '../../words/reasons.ts';
-import { code, listOf } from '../../words/wording.ts';
+import { code, shortList } from '../../words/wording.ts';
 
 type Figures = FindingFigures['unschedulable'];
 
-export const words: Words<'unschedulable'> = ({ subject: { name: service }, figures }) => {
+export const words: FindingTextBuilder<'unschedulable'> = ({ subject: { name: service }, figures }) => {
   const { count, error, isGlobal, isRuledOut } = figures;
   const task = taskName(figures.task, figures.node);
   const filters: SchedulerFilter[] = isRuledOut ? [...figures.filters, 'constraints'] : figures.filters;
@@ -29,24 +29,25 @@ export const words: Words<'unschedulable'> = ({ subject: { name: service }, figu
     cause,
     details: sentences(...details),
     remedy: remedyFor(service, figures, filters),
-    prevention: (isUpdate) => roomFor(figures.filters, isUpdate),
+    prevention: (isUpdate) => preventionFor(figures.filters, isUpdate),
   };
 };
 
-const asked = ({ requirements }: Figures, ...codes: string[]): string[] =>
+const requirementTexts = ({ requirements }: Figures, ...codes: string[]): string[] =>
   requirements.filter((one) => codes.includes(one.code)).map(requirementText);
 
 /** Returns sentences, some empty, on what the task requires. Docker's message only counts the refused nodes. */
 function reasons(figures: Figures, filters: readonly SchedulerFilter[]): string[] {
-  const [count, crowded] = [figures.count, listOf(figures.crowded ?? [])];
+  const [count, crowded] = [figures.count, shortList(figures.crowded ?? [])];
   if (figures.isOutdated)
     return [plural(count, { one: 'It still has the previous spec.', other: 'They still have the previous spec.' })];
   if (figures.isBehindOld) return [t`With \`start-first\`, the old task keeps its place until the new one runs.`];
   const [drained, paused, down] = ['drain', 'pause', 'down'].map((state) =>
-    listOf(figures.unavailable.filter(({ is }) => is === state).map(({ node }) => node)),
+    shortList(figures.unavailable.filter(({ is }) => is === state).map(({ node }) => node)),
   );
-  const constraints = filters.includes('constraints') && listOf(asked(figures, 'constraint').map((one) => code(one)));
-  const resources = filters.includes('resources') && listOf(asked(figures, 'memory', 'cpus', 'generic'));
+  const constraints =
+    filters.includes('constraints') && shortList(requirementTexts(figures, 'constraint').map((one) => code(one)));
+  const resources = filters.includes('resources') && shortList(requirementTexts(figures, 'memory', 'cpus', 'generic'));
   return [
     drained ? t`Suitable but drained: ${drained}.` : '',
     paused ? t`Suitable but paused: ${paused}.` : '',
@@ -56,7 +57,7 @@ function reasons(figures: Figures, filters: readonly SchedulerFilter[]): string[
     filters.includes('host-ports') ? t`A host-mode port allows one task per node.` : '',
     filters.includes('max-replicas') ? t`The service limits its replicas per node.` : '',
     filters.includes('platform') ? t`The image is built for another platform.` : '',
-    ...(constraints ? asked(figures, 'constraint').map(impossibleText) : []),
+    ...(constraints ? requirementTexts(figures, 'constraint').map(impossibleText) : []),
     constraints ? t`Required: ${constraints}.` : '',
   ];
 }
@@ -77,27 +78,27 @@ function remedyFor(service: string, figures: Figures, filters: readonly Schedule
   if (isBehindOld)
     return [
       t`Check that the nodes have room for all replicas, and that nothing has changed since this update.`,
-      run(`docker service rollback ${service}`, { when: 'advice-followed' }),
+      runCommand(`docker service rollback ${service}`, { when: 'advice-followed' }),
       t`Repeat the update with \`--update-order stop-first\`, or create the service again with that order.`,
     ];
   // These filters see only nodes that meet the constraints.
   const hasCandidate =
     unavailable.length + crowded.length > 0 ||
     filters.some((one) => one === 'platform' || one === 'host-ports' || one === 'max-replicas');
-  const nodes = listOf(crowded);
+  const nodes = shortList(crowded);
   const remedies: Record<SchedulerFilter, Remedy> = {
     ready: [
       nodes && t`Make ${nodes} available again.`,
       unavailable
         .filter(({ node }) => node === unavailable[0]?.node)
-        .map(({ node, is }) => (is === 'down' ? t`${node} has to be Ready again.` : activate(node))),
+        .map(({ node, is }) => (is === 'down' ? t`${node} has to be Ready again.` : activateNode(node))),
     ],
     resources: isGlobal
       ? t`Reserve less. A global task cannot move to a node with more room.`
       : t`Reserve less, or add a node with more room that suits the service.`,
     plugins: t`Install the plugin on a node, or use another driver.`,
     constraints: !hasCandidate && [
-      constraintRemedy(asked(figures, 'constraint').join()),
+      constraintRemedy(requirementTexts(figures, 'constraint').join()),
       filters.includes('ready') && t`That node must also be Ready and Active.`,
     ],
     platform: t`Use an image or tag for their platform, or add a node that matches the image.`,
@@ -112,7 +113,7 @@ function remedyFor(service: string, figures: Figures, filters: readonly Schedule
 }
 
 /** Constraints come last, because the other filters only see the nodes that meet them. */
-function roomFor(filters: readonly SchedulerFilter[], isUpdate: boolean): Prevention | null {
+function preventionFor(filters: readonly SchedulerFilter[], isUpdate: boolean): Prevention | null {
   const isFull = filters.some((filter) => ['host-ports', 'max-replicas', 'resources'].includes(filter));
   if (isUpdate && isFull)
     return {

@@ -2,10 +2,10 @@
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { isAfter } from '../../facts/history/event-ref.ts';
-import type { ServiceRecord, Update } from '../../facts/history/service-history.ts';
+import type { ServiceRecord, ServiceUpdate } from '../../facts/history/service-history.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { GOSSIP } from '../failure-causes.ts';
+import { GOSSIP_DELAY } from '../failure-causes.ts';
 import { serviceRule } from '../rule.ts';
 
 export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulator', (service, situation) => {
@@ -37,7 +37,7 @@ export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulat
 function followsRestart(at: number, { history }: Situation): boolean {
   return [...history.nodes.machines.values()].some(
     ({ halted, repaired, firstSession }) =>
-      halted && repaired && repaired.at <= at && at <= (firstSession?.at ?? at) + GOSSIP,
+      halted && repaired && repaired.at <= at && at <= (firstSession?.at ?? at) + GOSSIP_DELAY,
   );
 }
 
@@ -47,7 +47,7 @@ function leadsTo({ id, ports }: ServiceView, { from, to, target }: ConnectionVie
 }
 
 /** Returns a task of this update that had started by then and has not been stopped. */
-function newTaskBy(at: number, { slots }: ServiceRecord, update: Update): TaskRecord | undefined {
+function newTaskBy(at: number, { slots }: ServiceRecord, update: ServiceUpdate): TaskRecord | undefined {
   for (const slot of slots.values()) {
     const task = slot.at(-1);
     if (task?.running && task.running.at <= at && !task.stopped && isAfter(task.created, update)) return task;

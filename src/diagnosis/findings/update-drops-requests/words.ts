@@ -1,8 +1,8 @@
 /** The user-facing text for the finding that an update has dropped requests. */
 import { t } from '@lingui/core/macro';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'update-drops-requests'> = ({ subject: { name: service } }) => ({
+export const words: FindingTextBuilder<'update-drops-requests'> = ({ subject: { name: service } }) => ({
   symptom: t`Requests reached tasks of ${service} that were not listening.`,
   cause: t`Without a health check, Swarm sends requests to a new task as soon as its container has started.`,
   command: `docker service inspect ${service}`,

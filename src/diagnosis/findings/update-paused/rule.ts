@@ -1,6 +1,6 @@
 /** An update or a rollback has paused at a failed task. This rule reports that as a finding. */
 
-import { quietEndIn } from '../../facts/history/service-history.ts';
+import { updateFailureEnd } from '../../facts/history/service-history.ts';
 import { imageMeantIn } from '../../facts/similar-image.ts';
 import { serviceRule } from '../rule.ts';
 
@@ -21,7 +21,7 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
     figures: {
       isRollback: status.state === 'rollback_paused',
       error,
-      ...(!(hasOtherReason && failure?.wasDiskFull) && quietEndIn(update, failure)),
+      ...(!(hasOtherReason && failure?.wasDiskFull) && updateFailureEnd(update, failure)),
       ...(end && { end }),
       ...(similar && { similar }),
     },

@@ -3,9 +3,9 @@ import { t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { forceUpdate, type Remedy } from '../../words/findings/remedy.ts';
 import { newTaskFailure } from '../../words/findings/service-words.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'update-paused'> = ({ subject: { name: service }, figures }) => {
+export const words: FindingTextBuilder<'update-paused'> = ({ subject: { name: service }, figures }) => {
   const failure =
     newTaskFailure(figures) || t`Swarm counts every new task that ends early as failed, whatever ended it.`;
   const { similar } = figures;

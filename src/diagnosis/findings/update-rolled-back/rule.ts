@@ -1,5 +1,5 @@
 /** Swarm has undone a service's latest update by itself. Another story may have had the caption meanwhile. */
-import { quietEndIn } from '../../facts/history/service-history.ts';
+import { updateFailureEnd } from '../../facts/history/service-history.ts';
 import { serviceRule } from '../rule.ts';
 
 export const updateRolledBack = serviceRule<'update-rolled-back'>('simulator', (service, situation) => {
@@ -12,7 +12,7 @@ export const updateRolledBack = serviceRule<'update-rolled-back'>('simulator', (
     causes: [update],
     figures: {
       error: update.failure?.error ?? '',
-      ...quietEndIn(update),
+      ...updateFailureEnd(update),
       ...(update.isKept && { isKept: true }),
     },
   };

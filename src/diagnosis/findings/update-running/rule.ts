@@ -2,7 +2,7 @@
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
-import { isOfSpec, type TaskRecord } from '../../facts/history/task-record.ts';
+import { hasCurrentSpec, type TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import { hasEnded, isWanted } from '../../facts/situation/task-index.ts';
@@ -26,7 +26,7 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
     )
     .find(({ task }) => {
       if (task.serviceId !== service.id) return false;
-      const record = task.id === since?.outlived?.id ? since.outlived : situation.recordOf(task);
+      const record = task.id === since?.outlived?.id ? since.outlived : situation.taskRecordOf(task);
       return record?.isOfUpdate && isAfter(record.created, started) && !record.running && !hasEnded(task);
     });
   const isIdle = state === 'rollback_started' && hasNothingToReplace(service, situation);
@@ -39,7 +39,7 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
       awaited?.isDown ? found.absenceOf(awaited.id)?.since : null,
       situation.hasLeader
         ? null
-        : earliest([situation.history.raft.leaderships.at(-1)?.ended, found.standstill?.since]),
+        : earliest([situation.history.raft.leaderships.at(-1)?.ended, found.leaderOutage?.since]),
     ]),
     causes: [since],
     figures: {
@@ -71,7 +71,7 @@ function hasLostStatus(service: ServiceView, situation: Situation): boolean {
   // The status is also empty for a moment before the updater starts again.
   if (situation.now - changed.at < SECOND || !situation.hasLeader) return false;
   // Without a delay, the updater pauses only for a task that does not run yet.
-  const quiet = situation.now - (latest([lastEvent, situation.history.raft.leaderships.at(-1)])?.at ?? 0);
+  const idleFor = situation.now - (latest([lastEvent, situation.history.raft.leaderships.at(-1)])?.at ?? 0);
   const isStranded = ({ isOfUpdate, created, running, nodeId }: TaskRecord): boolean =>
     isOfUpdate &&
     isAfter(created, update) &&
@@ -80,12 +80,12 @@ function hasLostStatus(service: ServiceView, situation: Situation): boolean {
     (!situation.nodeWithId(nodeId) || situation.absent.some(({ id }) => id === nodeId));
   const awaitsNode =
     update.outlived !== undefined || [...(slots?.values() ?? [])].some((slot) => slot.some(isStranded));
-  const isAtRest = quiet >= RESUMES_WITHIN && !awaitsNode && situation.tasks.waiting(service.id).length === 0;
+  const isAtRest = idleFor >= RESUMES_WITHIN && !awaitsNode && situation.tasks.waiting(service.id).length === 0;
   if (update.state === 'updating' && !service.hasUpdateDelay && isAtRest) return false;
   // A new constraint leaves the tasks that meet it alone, and a rollback those that the update had not reached.
   const isOld = (record: TaskRecord | undefined): boolean => {
     const task = situation.tasks.get(record?.id ?? '');
-    if (!record || !task || !isWanted(task) || isOfSpec(record, specChanged)) return false;
+    if (!record || !task || !isWanted(task) || hasCurrentSpec(record, specChanged)) return false;
     return task.image !== service.image || (!service.isConstrained && update.state === 'updating');
   };
   return [...(slots?.values() ?? [])].some((slot) => isOld(slot.at(-1)));

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { forceUpdate } from '../../words/findings/remedy.ts';
 import { waitText } from '../../words/findings/service-words.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'update-running'> = ({
+export const words: FindingTextBuilder<'update-running'> = ({
   subject: { name: service },
   figures: { isRollback, hasLeader, awaits, isUnreported, isIdle },
   severity,

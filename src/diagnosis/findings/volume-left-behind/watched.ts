@@ -21,8 +21,8 @@ export function presumedLeftBehind(
     const task = situation.tasks.get(id);
     if (!from || !to || !running || task?.state !== 'running' || task.desiredState !== 'running') continue;
     // Another replica on that node uses the volume, unless each has one of its own.
-    const heirs = volume.includes('{{') ? [slot] : slots;
-    if (heirs.some((other) => other.at(-1)?.node === from && !other.at(-1)?.stopped)) continue;
+    const possibleUsers = volume.includes('{{') ? [slot] : slots;
+    if (possibleUsers.some((other) => other.at(-1)?.node === from && !other.at(-1)?.stopped)) continue;
     return { severity: 'note', since: running, figures: { task: nameOf(task), volume, from, to, isPresumed: true } };
   }
   return null;

@@ -1,12 +1,12 @@
 /** The user-facing text for the finding that a task moved away from its volume. `figures` is the data from rule.ts. */
 import { t } from '@lingui/core/macro';
 import { pinRemedy } from '../../words/findings/service-words.ts';
-import type { Words } from '../../words/findings/words.ts';
-import { listOf } from '../../words/wording.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import { shortList } from '../../words/wording.ts';
 
-export const words: Words<'volume-left-behind'> = ({ subject: { name: service }, figures }) => {
+export const words: FindingTextBuilder<'volume-left-behind'> = ({ subject: { name: service }, figures }) => {
   const { task, volume: source, to, also = [], isLost } = figures;
-  const from = listOf([...also, figures.from]);
+  const from = shortList([...also, figures.from]);
   if (figures.isPresumed)
     return {
       symptom: t`${task} now runs on ${to}, but its data may have stayed on ${from}.`,
@@ -14,7 +14,7 @@ export const words: Words<'volume-left-behind'> = ({ subject: { name: service },
       remedy: t`Inspect the volume on both nodes. If it is local, each has only what was written there.`,
     };
   const [first = from] = also;
-  const reunion = [
+  const backToData = [
     figures.isUpdated && t`If the image has changed, first make sure that it can read the old data.`,
     figures.hasSeveral
       ? t`The replicas of a service cannot each be tied to a node. Run a service for each, with a constraint, or use storage that all nodes share.`
@@ -33,6 +33,6 @@ export const words: Words<'volume-left-behind'> = ({ subject: { name: service },
     host: isLost ? to : first,
     remedy: isLost
       ? t`Restore the data from a backup. To survive the loss of a node, use storage that all nodes share.`
-      : reunion,
+      : backToData,
   };
 };

@@ -1,9 +1,9 @@
 /** The user-facing text for the finding that a task did not get the older volume. rule.ts supplies `figures`. */
 import { t } from '@lingui/core/macro';
 import { pinRemedy } from '../../words/findings/service-words.ts';
-import type { Words } from '../../words/findings/words.ts';
+import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
-export const words: Words<'volume-not-reused'> = ({
+export const words: FindingTextBuilder<'volume-not-reused'> = ({
   subject: { name: service },
   figures: { task, volume, from, to },
 }) => ({

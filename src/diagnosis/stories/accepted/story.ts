@@ -5,56 +5,65 @@
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { StoryOutcome } from '../../../protocol/story.ts';
-import type { Accepted } from '../../facts/history/change-history.ts';
+import type { AcceptedChange } from '../../facts/history/change-history.ts';
 import { type EventRef, isAfter } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
-import type { Found } from '../../findings/rule.ts';
-import { hasTrouble, SEEN_WITHIN, UPDATES_WITHIN } from '../recent-changes.ts';
-import { isTold, type Teller } from '../telling.ts';
+import type { FindingSet } from '../../findings/rule.ts';
+import { canStartStory, type StoryDetector } from '../detected-story.ts';
+import { hasTaskProblem, SEEN_WITHIN, UPDATES_WITHIN } from '../recent-changes.ts';
 
-export const acceptedStories: Teller = (situation, found) => {
+export const acceptedStories: StoryDetector = (situation, found) => {
   const { history, hasLeader, isWatched, now } = situation;
-  const all = history.changes.latest.filter((one) => isTold(one, situation));
+  const all = history.changes.latest.filter((one) => canStartStory(one, situation));
   const [trigger, action] = [all[0], all.at(-1)];
   if (!trigger || !action || !hasLeader || isAfter(history.lastInput, action) || history.proposals.has(action.id))
     return [];
-  const toldAt = action.at + (all.some(mayReplaceTasks) ? (isWatched ? SEEN_WITHIN : UPDATES_WITHIN) : 0);
-  if (now < toldAt || all.some((one) => isToldElsewhere(one, situation, found))) return [];
-  const telling = { trigger, action, actions: [], steps: ['stored' as const], findings: [], ended: action, toldAt };
+  const recapAt = action.at + (all.some(mayReplaceTasks) ? (isWatched ? SEEN_WITHIN : UPDATES_WITHIN) : 0);
+  if (now < recapAt || all.some((one) => hasOwnStory(one, situation, found))) return [];
+  const base = {
+    trigger,
+    action,
+    actions: [],
+    steps: ['stored' as const],
+    findings: [],
+    ended: action,
+    toldAt: recapAt,
+  };
   const effective = all.filter(hasEffect);
   const [only] = all.length === 1 ? all : effective.length === 1 ? effective : [];
   if (only?.change.is === 'updated' && only.change.object === 'service')
-    return [{ ...telling, outcome: serviceOutcome(only, only.change.name, only.change.changes, toldAt, situation) }];
+    return [{ ...base, outcome: serviceOutcome(only, only.change.name, only.change.changes, recapAt, situation) }];
   // A finding that the change has raised says more.
   if (found.all.some(({ origin, since, severity }) => (severity === 'note' ? since : origin).at >= trigger.at))
     return [];
-  return [{ ...telling, outcome: { is: 'accepted', changes: effective.map(({ change }) => change) } }];
+  return [{ ...base, outcome: { is: 'accepted', changes: effective.map(({ change }) => change) } }];
 };
 
 /** Returns false for an empty update, as `docker stack deploy` makes for an unchanged service. */
-const hasEffect = ({ change }: Accepted): boolean => change.is !== 'updated' || Object.keys(change.changes).length > 0;
+const hasEffect = ({ change }: AcceptedChange): boolean =>
+  change.is !== 'updated' || Object.keys(change.changes).length > 0;
 
-function mayReplaceTasks({ change }: Accepted): boolean {
+function mayReplaceTasks({ change }: AcceptedChange): boolean {
   if (change.is !== 'updated' || change.object !== 'service') return false;
   const { newTemplate = false, settings = [] } = change.changes;
   return newTemplate || settings.some(({ setting }) => setting === 'ports' || setting === 'endpoint-mode');
 }
 
-function isToldElsewhere(one: Accepted, situation: Situation, found: Found): boolean {
+function hasOwnStory(one: AcceptedChange, situation: Situation, found: FindingSet): boolean {
   const { change, serviceId = '' } = one;
   if (change.is === 'updated' && change.object === 'node')
     return change.changes.role !== undefined || change.changes.availability?.to === 'drain';
   if (change.object !== 'service' || change.is === 'removed') return false;
   const row = situation.serviceWithId(serviceId);
-  if (change.is !== 'updated' || change.changes.replicas || !row || isJob(row) || hasTrouble(row.id, found))
+  if (change.is !== 'updated' || change.changes.replicas || !row || isJob(row) || hasTaskProblem(row.id, found))
     return true;
   const { update } = situation.historyOf(row) ?? {};
   return !isAfter(one, update?.stateSet) || update?.state === 'updating' || update?.state === 'rollback_started';
 }
 
 function serviceOutcome(
-  one: Accepted,
+  one: AcceptedChange,
   service: string,
   changes: SpecChanges,
   until: Micros,

@@ -7,7 +7,7 @@ import type { StoreChange } from '../../../protocol/story.ts';
 import { firstPhrases, settingPhrase } from '../../words/change-summary.ts';
 import { rotationText, settingChanges } from '../../words/cluster-settings.ts';
 import { nodeStateText } from '../../words/docker-terms.ts';
-import { type CaptionText, listOf, say } from '../../words/wording.ts';
+import { type CaptionText, captionLines, shortList } from '../../words/wording.ts';
 import type { Outcome } from '../shared-words.ts';
 
 type Kind = Exclude<StoreChange['object'], 'swarm'>;
@@ -15,17 +15,21 @@ type Kind = Exclude<StoreChange['object'], 'swarm'>;
 /** Of the objects of one command, the caption names the first of these kinds. */
 const KINDS: readonly Kind[] = ['service', 'node', 'network', 'secret', 'config'];
 
-const unchanged = (): CaptionText => say(t`Nothing has changed.`, t`The swarm already had this desired state.`);
+const unchanged = (): CaptionText =>
+  captionLines(t`Nothing has changed.`, t`The swarm already had this desired state.`);
 
 export function changeRecap({ service, changes, stopped, added, cost }: Outcome<'changed'>): CaptionText {
   if (Object.keys(changes).length === 0) return unchanged();
   const summary = firstPhrases(changes).join(', ');
   const lead = summary ? t`${service} changed: ${summary}.` : t`The update of ${service} is stored.`;
-  if (stopped || added) return say(lead, t`That changes which nodes get a task.`);
+  if (stopped || added) return captionLines(lead, t`That changes which nodes get a task.`);
   if (!cost || !changes.settings?.some(({ setting }) => setting === 'labels'))
-    return say(lead, t`No task was replaced.`);
+    return captionLines(lead, t`No task was replaced.`);
   const time = `${numberText(cost / 1000, i18n.locale)}\u00a0ms`;
-  return say(t`${service} has changed without a restart.`, t`Each request is assumed to take ${time} of CPU time.`);
+  return captionLines(
+    t`${service} has changed without a restart.`,
+    t`Each request is assumed to take ${time} of CPU time.`,
+  );
 }
 
 export function acceptedRecap({ changes }: Outcome<'accepted'>): CaptionText {
@@ -40,18 +44,20 @@ export function acceptedRecap({ changes }: Outcome<'accepted'>): CaptionText {
   if (main.is === 'updated')
     return main.object === 'node' && alike.length === 1
       ? nodeRecap(main.name, main.changes)
-      : say(t`The leader has updated ${objects}.`);
+      : captionLines(t`The leader has updated ${objects}.`);
   if (main.is === 'created')
-    return say(t`The leader has created ${objects}.`, creationText(main.object, main.isOverlay));
-  const others = listOf(changes.filter((one) => one.is === 'removed' && !alike.includes(one)).map(({ name }) => name));
-  return say(
+    return captionLines(t`The leader has created ${objects}.`, creationText(main.object, main.isOverlay));
+  const others = shortList(
+    changes.filter((one) => one.is === 'removed' && !alike.includes(one)).map(({ name }) => name),
+  );
+  return captionLines(
     t`The leader has removed ${objects}.`,
     others ? t`It has also removed ${others}, but named volumes stay.` : removalText(main.object),
   );
 }
 
 function objectsText(kind: Kind, list: readonly string[]): string {
-  const [names, count] = [listOf(list), list.length];
+  const [names, count] = [shortList(list), list.length];
   return {
     service: plural(count, { one: `the service ${names}`, other: `the services ${names}` }),
     node: plural(count, { one: `the node ${names}`, other: `the nodes ${names}` }),
@@ -76,9 +82,12 @@ const removalText = (kind: Kind): string =>
 function nodeRecap(node: string, { availability, labels }: NodeChanges): CaptionText {
   const summary = settingPhrase({ setting: 'labels', ...labels });
   if (!availability)
-    return say(t`${node} changed: ${summary}.`, t`A service can choose nodes by their labels, with \`--constraint\`.`);
+    return captionLines(
+      t`${node} changed: ${summary}.`,
+      t`A service can choose nodes by their labels, with \`--constraint\`.`,
+    );
   const state = nodeStateText(availability.to);
-  return say(
+  return captionLines(
     t`The availability of ${node} is ${state} now.`,
     availability.to === 'active' ? t`Swarm does not rebalance, so only new tasks go there.` : '',
   );
@@ -86,8 +95,8 @@ function nodeRecap(node: string, { availability, labels }: NodeChanges): Caption
 
 function swarmRecap([rotated]: readonly SwarmCredential[], settings: readonly string[]): CaptionText {
   const [setting = ''] = settings;
-  if (!rotated) return say(t`The swarm was updated.`, setting);
-  return say(
+  if (!rotated) return captionLines(t`The swarm was updated.`, setting);
+  return captionLines(
     rotationText(rotated),
     setting ||
       (rotated === 'unlock key' ? '' : t`The old token admits no more hosts, but those that have joined stay.`),

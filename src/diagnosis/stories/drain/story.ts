@@ -5,39 +5,48 @@ import { isAbandoned, nameOf } from '../../../protocol/task-slot.ts';
 import { latest } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
-import type { Entry, Found } from '../../findings/rule.ts';
-import { type Replacement, replacedAt, replacementOf, rescheduling } from '../replacement.ts';
+import type { FindingEntry, FindingSet } from '../../findings/rule.ts';
+import {
+  canStartStory,
+  type DetectedStory,
+  type Ended,
+  type InProgress,
+  STALLED_AFTER,
+  type StoryDetector,
+  schedulingPacing,
+} from '../detected-story.ts';
+import { type Replacement, replacedAt, replacementOf, reschedulingStep } from '../replacement.ts';
 import { placementsOf, problemOf } from '../slot-progress.ts';
-import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller, type Telling } from '../telling.ts';
 
-export const drainStories: Teller = (situation, found) =>
-  found.withCode('node-drained').flatMap((drain): Telling | [] => {
+export const drainStories: StoryDetector = (situation, found) =>
+  found.withCode('node-drained').flatMap((drain): DetectedStory | [] => {
     const { since: trigger, subject } = drain;
-    if (!isTold(trigger, situation) || found.get(subject.id, 'node-down')) return [];
-    const tasks = replacementOf([subject.id], trigger, null, situation, found);
+    if (!canStartStory(trigger, situation) || found.get(subject.id, 'node-down')) return [];
+    const replacement = replacementOf([subject.id], trigger, null, situation, found);
     const steps: StoryStep[] = ['drained'];
     // A node that is out of contact stops nothing.
-    if (tasks.replaced.length + tasks.globalTasks > 0 && !found.absenceOf(subject.id)) steps.push('stopped');
-    if (tasks.replaced.length > 0) steps.push('rescheduled');
-    const reading = situation.hasLeader ? read(drain, tasks, situation, found) : null;
+    if (replacement.replaced.length + replacement.globalTasks > 0 && !found.absenceOf(subject.id))
+      steps.push('stopped');
+    if (replacement.replaced.length > 0) steps.push('rescheduled');
+    const status = situation.hasLeader ? statusOf(drain, replacement, situation, found) : null;
     return {
       trigger,
       action: trigger,
       actions: [{ kind: 'drain', name: subject.name }],
-      isResumed: tasks.wasStuck,
+      isResumed: replacement.wasStuck,
       steps,
       nodes: [subject.name],
       findings: [drain],
-      ...(reading ?? { lastsUntil: replacedAt(tasks, trigger) }),
+      ...(status ?? { lastsUntil: replacedAt(replacement, trigger) }),
     };
   });
 
-function read(
-  drain: Entry<'node-drained'>,
-  tasks: Replacement,
+function statusOf(
+  drain: FindingEntry<'node-drained'>,
+  replacement: Replacement,
   situation: Situation,
-  found: Found,
-): Moving | Ended | null {
+  found: FindingSet,
+): InProgress | Ended | null {
   const {
     since: trigger,
     subject: { id, name: node },
@@ -49,13 +58,13 @@ function read(
         const service = situation.serviceWithId(task.serviceId ?? '');
         return task.serviceId && !isAbandoned(task) && !(service && isJob(service));
       });
-  if (situation.now - trigger.at < PATIENCE) {
-    const isPlacing = tasks.unfilled + tasks.pending.length > 0;
+  if (situation.now - trigger.at < STALLED_AFTER) {
+    const isPlacing = replacement.unfilled + replacement.pending.length > 0;
     const starting = isPlacing
       ? null
-      : rescheduling(tasks, stopping.length > 0 ? 'stopped' : 'rescheduled', trigger.id, situation);
+      : reschedulingStep(replacement, stopping.length > 0 ? 'stopped' : 'rescheduled', trigger.id, situation);
     // The replacements start once the old tasks have stopped.
-    const stopped = stopping.length === 0 ? latest(tasks.replaced.map(({ ended }) => ended)) : null;
+    const stopped = stopping.length === 0 ? latest(replacement.replaced.map(({ ended }) => ended)) : null;
     if (starting) return { ...starting, since: Math.max(starting.since ?? trigger.at, stopped?.at ?? 0) };
     // The leader restarts no task while it still delays its start.
     const delayed = stopping.filter(({ desiredState }) => desiredState === 'ready');
@@ -69,23 +78,26 @@ function read(
           tasks: stopping.filter((task) => !delayed.includes(task)).map(nameOf),
           ...(delayed.length > 0 && { delayed: delayed.map(nameOf) }),
         },
-        pacing: scheduling(`draining ${trigger.id}`, 3500, isPlacing ? 0.06 : 3, !isPlacing),
+        pacing: schedulingPacing(`draining ${trigger.id}`, 3500, isPlacing ? 0.06 : 3, !isPlacing),
       };
   }
-  const { obstacle } = tasks;
+  const { obstacle } = replacement;
   if (
     !obstacle &&
-    (tasks.isInterrupted || tasks.isIncomplete || tasks.started.length < tasks.replaced.length || stopping.length > 0)
+    (replacement.isInterrupted ||
+      replacement.isIncomplete ||
+      replacement.started.length < replacement.replaced.length ||
+      stopping.length > 0)
   )
     return null;
   return {
-    ended: latest([trigger, tasks.lastStart]) ?? trigger,
+    ended: latest([trigger, replacement.lastStart]) ?? trigger,
     stuck: obstacle && { at: 'rescheduled', finding: obstacle },
     outcome: {
       is: 'drain',
       node,
-      moved: placementsOf(tasks.started),
-      globalTasks: tasks.globalTasks,
+      moved: placementsOf(replacement.started),
+      globalTasks: replacement.globalTasks,
       problem: problemOf(obstacle),
     },
   };

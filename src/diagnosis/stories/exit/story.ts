@@ -9,19 +9,27 @@ import type { Failure, TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob, SETTLES_WITHIN } from '../../facts/situation/slot-failures.ts';
 import { placementOf } from '../../facts/situation/task-index.ts';
-import type { Entry, Found } from '../../findings/rule.ts';
-import { healthWait } from '../health-wait.ts';
-import { filledAt, isDelayed, nameOfRecord, namesOf, problemOf, reachedAt, slotProgress } from '../slot-progress.ts';
+import type { FindingEntry, FindingSet } from '../../findings/rule.ts';
 import {
+  canStartStory,
+  type DetectedStory,
   type Ended,
-  isTold,
-  type Moving,
-  type Outline,
-  PATIENCE,
-  scheduling,
-  type Teller,
-  type Telling,
-} from '../telling.ts';
+  type InProgress,
+  STALLED_AFTER,
+  type StoryBase,
+  type StoryDetector,
+  schedulingPacing,
+} from '../detected-story.ts';
+import { healthCheckStep } from '../health-wait.ts';
+import {
+  filledAt,
+  isDelayed,
+  nameOfRecord,
+  problemOf,
+  reachedAt,
+  slotProgress,
+  taskNameFields,
+} from '../slot-progress.ts';
 
 const STEPS: StoryStep[] = ['task-fails', 'restart-delay', 'new-task'];
 const UNREPLACED_STEPS: StoryStep[] = ['task-fails', 'new-task'];
@@ -32,38 +40,40 @@ interface Exit {
   failure: Failure;
 }
 
-export const exitStories: Teller = (situation, found) =>
+export const exitStories: StoryDetector = (situation, found) =>
   situation.snapshot.services.flatMap((service) => {
     const loop = found.get(service.id, 'crash-loop');
-    if (loop) return isTold(loop.since, situation) ? loopStory(loop) : [];
-    const told = exitsToTell(service, situation);
-    const earlier = killsOf(service, situation).filter(({ record }) => !told.some((exit) => exit.record === record));
+    if (loop) return canStartStory(loop.since, situation) ? loopStory(loop) : [];
+    const reported = exitsToReport(service, situation);
+    const earlier = killsOf(service, situation).filter(
+      ({ record }) => !reported.some((exit) => exit.record === record),
+    );
     return [
-      ...told.flatMap((exit) => exitStory(exit, service, situation, found) ?? []),
-      ...earlier.map((kill) => silentStory(kill, situation)),
+      ...reported.flatMap((exit) => exitStory(exit, service, situation, found) ?? []),
+      ...earlier.map((kill) => dormantStory(kill, situation)),
     ];
   });
 
-function exitStory(exit: Exit, service: ServiceView, situation: Situation, found: Found): Telling | null {
+function exitStory(exit: Exit, service: ServiceView, situation: Situation, found: FindingSet): DetectedStory | null {
   const { failure, record } = exit;
   // The story of an update covers the failures of its own tasks.
-  if (!isTold(failure, situation) || (failure.kind !== 'killed' && found.get(service.id, 'update-running')))
+  if (!canStartStory(failure, situation) || (failure.kind !== 'killed' && found.get(service.id, 'update-running')))
     return null;
-  const reading = situation.hasLeader ? read(exit, service, situation, found) : null;
+  const status = situation.hasLeader ? statusOf(exit, service, situation, found) : null;
   // An update may have created the slot's next task already, and then nothing is restarted.
   const last = record.slot.at(-1);
   const hasEarlierSuccessor = last !== record && isAfter(failure, last?.created);
-  if (!reading || (hasEarlierSuccessor && !('stuck' in reading))) return silentStory(exit, situation);
+  if (!status || (hasEarlierSuccessor && !('stuck' in status))) return dormantStory(exit, situation);
   return {
-    ...outlineOf(exit, situation),
+    ...baseOf(exit, situation),
     isResumed: record.slot.slice(record.slot.indexOf(record) + 1).some(({ unfit }) => unfit),
-    steps: 'stuck' in reading && !isAfter(last?.created, failure) ? UNREPLACED_STEPS : STEPS,
+    steps: 'stuck' in status && !isAfter(last?.created, failure) ? UNREPLACED_STEPS : STEPS,
     findings: [found.get(service.id, 'task-failed')],
-    ...reading,
+    ...status,
   };
 }
 
-function outlineOf({ record, failure }: Exit, situation: Situation): Outline {
+function baseOf({ record, failure }: Exit, situation: Situation): StoryBase {
   const isKilled = failure.kind === 'killed';
   return {
     trigger: failure,
@@ -74,21 +84,21 @@ function outlineOf({ record, failure }: Exit, situation: Situation): Outline {
   };
 }
 
-function silentStory(exit: Exit, situation: Situation): Telling {
+function dormantStory(exit: Exit, situation: Situation): DetectedStory {
   const { record, failure } = exit;
-  return { ...outlineOf(exit, situation), lastsUntil: filledAt([record], new Set([record]), failure) };
+  return { ...baseOf(exit, situation), lastsUntil: filledAt([record], new Set([record]), failure) };
 }
 
 /** Returns all recent kills, because a kill stays part of a joint story after its slot has a new task. */
 function killsOf(service: ServiceView, situation: Situation): Exit[] {
   if (isJob(service)) return [];
-  return [...(situation.historyOf(service)?.troubled ?? [])].flat().flatMap((record) => {
+  return [...(situation.historyOf(service)?.failedSlots ?? [])].flat().flatMap((record) => {
     const { failure } = record;
-    return failure?.kind === 'killed' && isTold(failure, situation) ? { record, failure } : [];
+    return failure?.kind === 'killed' && canStartStory(failure, situation) ? { record, failure } : [];
   });
 }
 
-function loopStory(loop: Entry<'crash-loop'>): Telling {
+function loopStory(loop: FindingEntry<'crash-loop'>): DetectedStory {
   const {
     since,
     figures: { task, exitCode },
@@ -106,13 +116,13 @@ function loopStory(loop: Entry<'crash-loop'>): Telling {
 }
 
 /** Returns every kill. Unless one is unresolved, adds the oldest unresolved exit, or else the latest resolved one. */
-function exitsToTell(service: ServiceView, situation: Situation): Exit[] {
+function exitsToReport(service: ServiceView, situation: Situation): Exit[] {
   const record = situation.historyOf(service);
-  if (!record || record.troubled.size === 0 || isJob(service)) return [];
+  if (!record || record.failedSlots.size === 0 || isJob(service)) return [];
   const isExit = ({ failure }: Exit): boolean => failure.kind === 'exited' || failure.kind === 'killed';
-  const open = situation.failuresOf(service).filter(isExit);
+  const unresolved = situation.failuresOf(service).filter(isExit);
   const newest = (exits: Exit[]): Exit | undefined => exits.toSorted((a, b) => b.failure.id - a.failure.id)[0];
-  const all = [...record.troubled].flatMap((slot): Exit | [] => {
+  const all = [...record.failedSlots].flatMap((slot): Exit | [] => {
     // Once a slot has moved on by more than one task, its failure is no longer the reason for its present task.
     const failed = slot.slice(-2).findLast(({ failure }) => failure);
     return failed?.failure && latest([failed.failure, record.specChanged]) === failed.failure
@@ -120,17 +130,17 @@ function exitsToTell(service: ServiceView, situation: Situation): Exit[] {
       : [];
   });
   const isKill = ({ failure }: Exit): boolean => failure.kind === 'killed';
-  const other = open.some(isKill) ? undefined : (open[0] ?? newest(all.filter(isExit)));
-  const exits = [...[...open, ...all].filter(isKill), ...(other ? [other] : [])];
+  const other = unresolved.some(isKill) ? undefined : (unresolved[0] ?? newest(all.filter(isExit)));
+  const exits = [...[...unresolved, ...all].filter(isKill), ...(other ? [other] : [])];
   return [...new Map(exits.map((exit) => [exit.record, exit])).values()];
 }
 
-function read(
+function statusOf(
   { record, failure }: Exit,
   service: ServiceView,
   situation: Situation,
-  found: Found,
-): Moving | Ended | null {
+  found: FindingSet,
+): InProgress | Ended | null {
   const task = nameOfRecord(record, situation);
   const { exitCode } = failure;
   const progress = slotProgress([record], new Set([record]), situation, found);
@@ -145,30 +155,30 @@ function read(
       stuck: { at: 'new-task', finding: obstacle },
       outcome: { is: 'container', task, exitCode, node: null, problem: problemOf(obstacle) },
     };
-  const isOpen = situation.failuresOf(service).some((one) => one.record === record);
-  if (started && lastStart && !isOpen)
+  const isUnresolved = situation.failuresOf(service).some((one) => one.record === record);
+  if (started && lastStart && !isUnresolved)
     return {
       ended: lastStart,
       toldAt: lastStart.at + SETTLES_WITHIN,
       outcome: { is: 'container', task, exitCode, node: started.machine, problem: null },
     };
-  if (situation.now - failure.at > PATIENCE || !isOpen) return null;
+  if (situation.now - failure.at > STALLED_AFTER || !isUnresolved) return null;
   if (started)
     return {
       step: 'new-task',
       cause: started.lastEvent,
       since: lastStart?.at,
-      phase: { is: 'verifying', ...namesOf([started]) },
-      pacing: scheduling(`verifying ${failure.id}`, 2400, 3),
+      phase: { is: 'verifying', ...taskNameFields([started]) },
+      pacing: schedulingPacing(`verifying ${failure.id}`, 2400, 3),
     };
   if (starting)
     return (
-      healthWait([starting], 'new-task', failure.id, situation) ?? {
+      healthCheckStep([starting], 'new-task', failure.id, situation) ?? {
         step: 'restart-delay',
         cause: starting.lastEvent,
         since: reachedAt('assigned', [starting], situation),
         phase: { is: 'restart-delay', placement: placementOf(starting), isDelayed: isDelayed([starting]) },
-        pacing: scheduling(`restart-delay ${failure.id}`, 3600, 5.4, true),
+        pacing: schedulingPacing(`restart-delay ${failure.id}`, 3600, 5.4, true),
       }
     );
   if (unfilled + pending.length === 0 || found.absenceOf(record.nodeId)) return null;
@@ -176,6 +186,6 @@ function read(
     step: 'task-fails',
     cause: failure.id,
     phase: { is: 'task-failed', task, node: record.node ?? '', exitCode },
-    pacing: scheduling(`task-failed ${failure.id}`, 3500, 0.08),
+    pacing: schedulingPacing(`task-failed ${failure.id}`, 3500, 0.08),
   };
 }

@@ -2,21 +2,22 @@
 import { t } from '@lingui/core/macro';
 import { isNumbered } from '../../../protocol/task-slot.ts';
 import { exitText } from '../../words/findings/task-words.ts';
-import { type CaptionText, say } from '../../words/wording.ts';
-import { type Outcome, type PhaseWords, startText } from '../shared-words.ts';
+import { type CaptionText, captionLines } from '../../words/wording.ts';
+import { type Outcome, type PhaseTextBuilders, startText } from '../shared-words.ts';
 
 export const exitPhases = {
-  'task-failed': (phase) => say(exitText(phase), t`The restart policy decides whether a new task replaces it.`),
+  'task-failed': (phase) =>
+    captionLines(exitText(phase), t`The restart policy decides whether a new task replaces it.`),
   'restart-delay': ({ placement: { task, node }, isDelayed }) =>
-    say(
+    captionLines(
       isNumbered(task) ? t`A new ${task} is assigned to ${node}.` : t`A new task of ${task} is assigned to ${node}.`,
       startText(isDelayed),
     ),
-} satisfies Partial<PhaseWords>;
+} satisfies Partial<PhaseTextBuilders>;
 
 export function exitRecap({ task, node }: Outcome<'container'>, time: string): CaptionText {
-  if (node === null) return say(t`${task} has ended.`);
-  return say(
+  if (node === null) return captionLines(t`${task} has ended.`);
+  return captionLines(
     isNumbered(task)
       ? t`${task} is running again, as a new task on ${node}.`
       : t`A new task of ${task} runs on ${node}.`,

@@ -5,29 +5,29 @@ import type { ServiceRecord } from '../../facts/history/service-history.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import { totalOf } from '../../findings/job-running/rule.ts';
+import { canStartStory, type DetectedStory, STALLED_AFTER, type StoryDetector } from '../detected-story.ts';
 import { isStalled, recentServices } from '../recent-changes.ts';
 import { problemOf } from '../slot-progress.ts';
-import { isTold, PATIENCE, type Teller, type Telling } from '../telling.ts';
 
 const STEPS: StoryStep[] = ['stored', 'job-runs', 'job-completed'];
 
-export const jobStories: Teller = (situation, found) =>
-  recentServices(situation).flatMap((record): Telling | [] => {
+export const jobStories: StoryDetector = (situation, found) =>
+  recentServices(situation).flatMap((record): DetectedStory | [] => {
     const row = situation.serviceWithId(record.id);
     const { changed: trigger, lastEvent } = record;
-    if (!row || !isJob(row) || !isTold(trigger, situation)) return [];
+    if (!row || !isJob(row) || !canStartStory(trigger, situation)) return [];
     const { name: service, completed = 0 } = row;
     const total = totalOf(row, situation);
-    const open = found.get(row.id, 'job-running');
+    const runningFinding = found.get(row.id, 'job-running');
     const isResumed = isAfter(record.unfit, trigger);
     const actions: StoryAction[] = [{ kind: 'job', name: service }];
-    const outline = { trigger, action: trigger, actions, isResumed, steps: STEPS, findings: [open] };
-    const silent = open ? { ...outline, lastsUntil: lastEvent.at + PATIENCE } : null;
-    if (!situation.hasLeader) return silent ?? [];
+    const base = { trigger, action: trigger, actions, isResumed, steps: STEPS, findings: [runningFinding] };
+    const dormant = runningFinding ? { ...base, lastsUntil: lastEvent.at + STALLED_AFTER } : null;
+    if (!situation.hasLeader) return dormant ?? [];
     const obstacle = found.obstacleOf(row.id);
     if (obstacle?.severity === 'problem') {
       const outcome = { is: 'job', service, completed, problem: problemOf(obstacle) } as const;
-      return { ...outline, ended: obstacle.since, stuck: { at: 'job-runs', finding: obstacle }, outcome };
+      return { ...base, ended: obstacle.since, stuck: { at: 'job-runs', finding: obstacle }, outcome };
     }
     if (total > 0 && completed >= total && lastEvent.id > trigger.id) {
       const unfinished = row.mode === 'global-job' ? unfinishedNodes(record, situation) : [];
@@ -38,19 +38,19 @@ export const jobStories: Teller = (situation, found) =>
         problem: null,
         ...(unfinished.length > 0 && { unfinished }),
       } as const;
-      return { ...outline, ended: lastCompletion(record, situation) ?? lastEvent, outcome };
+      return { ...base, ended: lastCompletion(record, situation) ?? lastEvent, outcome };
     }
     // A run that has been in a crash loop would otherwise resume its story between two attempts.
-    const hasLooped = [...record.troubled]
+    const hasLooped = [...record.failedSlots]
       .flat()
       .some(({ failure }) => failure && failure.streak > 1 && isAfter(failure, trigger));
-    if (!open || hasLooped) return [];
-    if (open.figures.awaits || isStalled(record, situation)) return silent ?? [];
+    if (!runningFinding || hasLooped) return [];
+    if (runningFinding.figures.awaits || isStalled(record, situation)) return dormant ?? [];
     return {
-      ...outline,
+      ...base,
       step: 'job-runs',
       cause: lastEvent.id,
-      phase: { is: 'job', service, completed, running: open.figures.running, total },
+      phase: { is: 'job', service, completed, running: runningFinding.figures.running, total },
     };
   });
 

@@ -1,7 +1,7 @@
 /** Builds one clause, such as "node2 is drained", for each action in a caption about several overlapping changes. */
 import { plural, t } from '@lingui/core/macro';
 import type { ActionKind } from '../../../protocol/story.ts';
-import { listOf } from '../../words/wording.ts';
+import { shortList } from '../../words/wording.ts';
 import { taskList } from '../shared-words.ts';
 
 /** An `ActionKind` describes the action itself. The other values describe its result. */
@@ -30,7 +30,7 @@ const byNumber = (a: string, b: string): number => a.localeCompare(b, 'en', { nu
 export function clauseText(kind: ClauseKind, subjects: readonly string[]): string {
   const count = subjects.length;
   const names =
-    kind === 'kill' || kind === 'replaced' ? taskList({ tasks: subjects.toSorted(byNumber) }) : listOf(subjects);
+    kind === 'kill' || kind === 'replaced' ? taskList({ tasks: subjects.toSorted(byNumber) }) : shortList(subjects);
   switch (kind) {
     case 'power':
       return plural(count, { one: `${names} is powered off`, other: `${names} are powered off` });

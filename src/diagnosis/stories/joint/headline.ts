@@ -5,24 +5,32 @@
 import { plural, t } from '@lingui/core/macro';
 import { groupBy } from '../../../lib/group-by.ts';
 import { type ActionKind, type StoryAction, type StoryPart, subjectsOf } from '../../../protocol/story.ts';
-import { listed, listOf } from '../../words/wording.ts';
+import { joinNames, shortList } from '../../words/wording.ts';
 import { type ClauseKind, clauseText } from './clauses.ts';
 
-const MOST_CLAUSES = 3;
-const MOST_WORDS = 14;
-const MOST_NAMES = 4;
+const MAX_CLAUSES = 3;
+const MAX_WORDS = 14;
+const MAX_NAMES = 4;
 
 /** The clauses for a change of a service that has ended, and for one that another story has taken over. */
-const OF_SERVICES: Partial<Record<ActionKind, Record<'done' | 'superseded', ClauseKind>>> = {
+const SERVICE_CLAUSES: Partial<Record<ActionKind, Record<'done' | 'superseded', ClauseKind>>> = {
   deploy: { done: 'deployed', superseded: 'deployed' },
   scale: { done: 'scaled', superseded: 'scaled' },
   update: { done: 'updated', superseded: 'changed' },
   rollback: { done: 'rolled-back', superseded: 'changed' },
   job: { done: 'finished', superseded: 'changed' },
 };
-const OF_MEMBERS: Partial<Record<ActionKind, ClauseKind>> = { join: 'joined', promote: 'promoted', demote: 'demoted' };
+const MEMBER_CLAUSES: Partial<Record<ActionKind, ClauseKind>> = {
+  join: 'joined',
+  promote: 'promoted',
+  demote: 'demoted',
+};
 /** These clauses stay true after their action has ended, so they change only for the recap. */
-const IN_RECAP: Partial<Record<ActionKind, ClauseKind>> = { kill: 'replaced', return: 'rejoined', heal: 'rejoined' };
+const RECAP_CLAUSES: Partial<Record<ActionKind, ClauseKind>> = {
+  kill: 'replaced',
+  return: 'rejoined',
+  heal: 'rejoined',
+};
 
 export const isLoss = ({ steps }: StoryPart): boolean => steps.includes('down');
 
@@ -35,34 +43,34 @@ export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): strin
   const all = parts.flatMap((part) =>
     part.actions.map(({ kind, name }) => ({
       name,
-      clause: (afterLoss && isMissed(part, name) && afterLoss) || clauseOf(kind, part, isRecap),
+      clause: (afterLoss && isHandledLoss(part, name) && afterLoss) || clauseOf(kind, part, isRecap),
     })),
   );
-  const own = all.filter(({ clause }) => clause !== 'no-quorum');
+  const causes = all.filter(({ clause }) => clause !== 'no-quorum');
   // The lost quorum follows from the other clauses, so it comes last.
-  const consequence = own.length < all.length ? [clauseText('no-quorum', [])] : [];
+  const consequence = causes.length < all.length ? [clauseText('no-quorum', [])] : [];
   const clausesBy = (kindOf: (clause: ClauseKind) => ClauseKind): string[] => [
-    ...[...groupBy(own, ({ clause }) => kindOf(clause))].map(([kind, alike]) =>
+    ...[...groupBy(causes, ({ clause }) => kindOf(clause))].map(([kind, alike]) =>
       clauseText(kind, [...new Set(alike.map(({ name }) => name))]),
     ),
     ...consequence,
   ];
   const forms = [clausesBy((kind) => kind), clausesBy((kind) => (OUTAGES.includes(kind) ? 'out-of-contact' : kind))];
   const brief = forms.find(
-    (clauses) => clauses.length <= MOST_CLAUSES && clauses.join(' ').split(' ').length <= MOST_WORDS,
+    (clauses) => clauses.length <= MAX_CLAUSES && clauses.join(' ').split(' ').length <= MAX_WORDS,
   );
   return sentenceOf(brief ?? [summaryOf(actions), ...consequence], subjectsOf(actions));
 }
 
 function clauseOf(kind: ActionKind, { state, progress }: StoryPart, isRecap: boolean): ClauseKind {
-  const ofService = OF_SERVICES[kind];
+  const ofService = SERVICE_CLAUSES[kind];
   if (state === 'open') return !ofService || progress ? kind : kind === 'update' ? 'update-waits' : 'waits';
   if (ofService) return state === 'stuck' ? 'held-up' : ofService[state];
-  return (state === 'done' && (OF_MEMBERS[kind] ?? (isRecap && IN_RECAP[kind]))) || kind;
+  return (state === 'done' && (MEMBER_CLAUSES[kind] ?? (isRecap && RECAP_CLAUSES[kind]))) || kind;
 }
 
 /** Returns true for a lost node that the swarm has dealt with, but not for one that has left or rejoined. */
-function isMissed(part: StoryPart, name: string): boolean {
+function isHandledLoss(part: StoryPart, name: string): boolean {
   const { outcome } = part;
   return outcome?.is === 'nodes' && isLoss(part) && !outcome.down?.left && !outcome.rejoined?.includes(name);
 }
@@ -83,17 +91,17 @@ function sentenceOf(clauses: readonly string[], names: readonly string[]): strin
 /** Too many clauses give way to the names alone, and too many names to their numbers. */
 function summaryOf(actions: readonly StoryAction[]): string {
   const names = subjectsOf(actions);
-  const subjects = names.length <= MOST_NAMES ? listOf(names) : countsOf(actions);
+  const subjects = names.length <= MAX_NAMES ? shortList(names) : countsOf(actions);
   return t`several changes have affected ${subjects}`;
 }
 
 function countsOf(actions: readonly StoryAction[]): string {
   const count = (test: (kind: ActionKind) => boolean): number =>
     subjectsOf(actions.filter(({ kind }) => test(kind))).length;
-  const nodes = count((kind) => kind !== 'kill' && !OF_SERVICES[kind]);
-  const services = count((kind) => kind in OF_SERVICES);
+  const nodes = count((kind) => kind !== 'kill' && !SERVICE_CLAUSES[kind]);
+  const services = count((kind) => kind in SERVICE_CLAUSES);
   const tasks = actions.filter(({ kind }) => kind === 'kill').length;
-  return listed([
+  return joinNames([
     ...(nodes > 0 ? [plural(nodes, { one: '# node', other: '# nodes' })] : []),
     ...(services > 0 ? [plural(services, { one: '# service', other: '# services' })] : []),
     ...(tasks > 0 ? [plural(tasks, { one: '# task', other: '# tasks' })] : []),

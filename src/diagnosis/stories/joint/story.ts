@@ -1,12 +1,12 @@
 /** Merges stories (changes that the caption shows step by step) that overlap in time into one joint story. */
 import type { Micros } from '../../../protocol/events.ts';
 import { type StoryPart, subjectsOf } from '../../../protocol/story.ts';
-import { hasEnded, isMoving, type Moving, type Outline, type Telling } from '../telling.ts';
+import { type DetectedStory, hasEnded, type InProgress, isInProgress, type StoryBase } from '../detected-story.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-function endOf(story: Telling): Micros {
-  if (isMoving(story)) return NEVER;
+function endOf(story: DetectedStory): Micros {
+  if (isInProgress(story)) return NEVER;
   return hasEnded(story) ? (story.toldAt ?? story.ended.at) : story.lastsUntil;
 }
 
@@ -14,45 +14,45 @@ function endOf(story: Telling): Micros {
  * Returns `selected` and the stories that overlap it, directly or through others, oldest first. Returns none unless
  * they concern several nodes, services or tasks.
  */
-export function groupOf(told: Telling, stories: readonly Telling[]): Telling[] {
+export function overlappingStories(selected: DetectedStory, stories: readonly DetectedStory[]): DetectedStory[] {
   const candidates = stories.filter(({ actions }) => actions.length > 0).sort((a, b) => a.trigger.id - b.trigger.id);
-  let group: Telling[] = [];
+  let group: DetectedStory[] = [];
   let end = -NEVER;
   for (const story of candidates) {
     if (story.trigger.at >= end) {
-      if (group.includes(told)) break;
+      if (group.includes(selected)) break;
       group = [];
     }
     group.push(story);
     end = Math.max(end, endOf(story));
   }
-  return group.includes(told) && subjectsOf(group.flatMap(({ actions }) => actions)).length > 1 ? group : [];
+  return group.includes(selected) && subjectsOf(group.flatMap(({ actions }) => actions)).length > 1 ? group : [];
 }
 
 /** Returns when the current step began. A wait that is shown before it begins counts from the story's action. */
-function stepBeganAt({ since, pacing, action, trigger }: Outline & Moving, now: Micros): Micros {
+function stepBeganAt({ since, pacing, action, trigger }: StoryBase & InProgress, now: Micros): Micros {
   const began = since ?? (pacing?.until === undefined ? NEVER : pacing.until - pacing.span);
   return began <= now ? began : (action ?? trigger).at;
 }
 
 /** Returns the story whose step began last, so each gets its turn. A vote ranks first, and a resumed story last. */
-export function currentIn(group: readonly Telling[], now: Micros): (Outline & Moving) | undefined {
+export function currentStoryIn(group: readonly DetectedStory[], now: Micros): (StoryBase & InProgress) | undefined {
   // A vote is worth nothing once the quorum is lost.
   const hasQuorum = !group.some(({ steps }) => steps.includes('quorum-lost'));
-  const rank = ({ pacing, isResumed }: Outline & Moving): number =>
+  const rank = ({ pacing, isResumed }: StoryBase & InProgress): number =>
     pacing?.isVote && hasQuorum ? 1 : isResumed ? -1 : 0;
   return group
-    .filter(isMoving)
+    .filter(isInProgress)
     .sort((a, b) => rank(a) - rank(b) || stepBeganAt(a, now) - stepBeganAt(b, now))
     .at(-1);
 }
 
-export function partsOf(group: readonly Telling[], now: Micros): StoryPart[] {
-  const current = currentIn(group, now);
+export function partsOf(group: readonly DetectedStory[], now: Micros): StoryPart[] {
+  const current = currentStoryIn(group, now);
   return group.map((story) => {
     const { trigger, actions, steps, nodes = [] } = story;
     const state = stateOf(story, now);
-    const outcome = !current && !isMoving(story) && (state === 'done' || state === 'superseded') && story.outcome;
+    const outcome = !current && !isInProgress(story) && (state === 'done' || state === 'superseded') && story.outcome;
     return {
       trigger: trigger.id,
       startedAt: trigger.at,
@@ -60,19 +60,19 @@ export function partsOf(group: readonly Telling[], now: Micros): StoryPart[] {
       steps,
       nodes,
       state,
-      ...(isMoving(story) && { progress: progressOf(story) }),
+      ...(isInProgress(story) && { progress: progressOf(story) }),
       ...(story === current && { isCurrent: true }),
       ...(outcome && { outcome }),
     };
   });
 }
 
-function stateOf(story: Telling, now: Micros): StoryPart['state'] {
+function stateOf(story: DetectedStory, now: Micros): StoryPart['state'] {
   if (hasEnded(story)) return story.stuck ? 'stuck' : 'done';
-  if (isMoving(story) || story.lastsUntil > now) return 'open';
+  if (isInProgress(story) || story.lastsUntil > now) return 'open';
   return story.isDone ? 'done' : 'superseded';
 }
 
-export function progressOf({ steps, step, phase, cause }: Outline & Moving): NonNullable<StoryPart['progress']> {
+export function progressOf({ steps, step, phase, cause }: StoryBase & InProgress): NonNullable<StoryPart['progress']> {
   return { step: Math.max(0, steps.indexOf(step)), phase, cause };
 }

@@ -4,7 +4,7 @@
  */
 import { plural, t } from '@lingui/core/macro';
 import { type StoryOutcome, type StoryPart, type StoryPhase, subjectsOf } from '../../../protocol/story.ts';
-import { type CaptionText, listOf } from '../../words/wording.ts';
+import { type CaptionText, shortList } from '../../words/wording.ts';
 import { drainRecap } from '../drain/words.ts';
 import { jobRecap } from '../job/words.ts';
 import { lossRecap } from '../loss/words.ts';
@@ -18,7 +18,7 @@ export function stepText(phase: StoryPhase, text: CaptionText): string {
     case 'failed':
       return unnoticedText(phase) || text.rest;
     case 'returning': {
-      const nodes = listOf(phase.nodes);
+      const nodes = shortList(phase.nodes);
       return plural(phase.nodes.length, {
         one: `${nodes} tries to rejoin the swarm.`,
         other: `${nodes} try to rejoin the swarm.`,
@@ -48,7 +48,7 @@ export function stepText(phase: StoryPhase, text: CaptionText): string {
 
 /** Says that the managers have yet to notice the newest failure. Returns '' if the lost quorum matters more. */
 function unnoticedText({ role, quorum, leader, ...phase }: Phase<'failed'>): string {
-  const nodes = listOf(phase.nodes);
+  const nodes = shortList(phase.nodes);
   if (quorum.reachable < quorum.needed) return '';
   if (role === 'worker' && leader !== null) return t`The leader has yet to miss the heartbeats of ${nodes}.`;
   return role === 'leader' && phase.nodes.length === 1

@@ -4,39 +4,45 @@
  */
 import type { StoryStep } from '../../../protocol/story.ts';
 import { isAfter } from '../../facts/history/event-ref.ts';
-import { electionOf, steppedDown, takingOver, voting, waiting } from '../election.ts';
-import { type Ended, isTold, type Moving, NODES_UNCHANGED, type Teller } from '../telling.ts';
+import {
+  canStartStory,
+  EMPTY_NODES_OUTCOME,
+  type Ended,
+  type InProgress,
+  type StoryDetector,
+} from '../detected-story.ts';
+import { electionOf, steppedDownPhase, takeoverStep, timerStep, votingStep } from '../election.ts';
 
-export const leaderStories: Teller = (situation, found) => {
+export const leaderStories: StoryDetector = (situation, found) => {
   const { history, reach, absent, returned } = situation;
   const [before, last] = [history.raft.leaderships.at(-2), history.raft.leaderships.at(-1)];
   const [old, won] = last?.ended ? [last, undefined] : [before, last];
   const trigger = won?.forced ?? old?.ended;
-  if (!isTold(trigger, situation) || !reach.hasQuorum || (won && !isAfter(won, trigger))) return [];
+  if (!canStartStory(trigger, situation) || !reach.hasQuorum || (won && !isAfter(won, trigger))) return [];
   // A new swarm does not continue the old one.
   if (isAfter(history.raft.founded, trigger)) return [];
   // The stories of node failures and returns include their own elections.
-  const isToldElsewhere =
+  const belongsToOtherStory =
     (old?.steppedDownTo === null && !old.hasFailed) ||
     absent.some(({ name, outage }) => name === old?.leader && outage) ||
     returned.some(
       ({ machine, repaired, rejoined }) =>
         machine.role === 'manager' && (!rejoined || rejoined.at >= trigger.at || repaired.at >= trigger.at),
     );
-  if (!won?.forced && isToldElsewhere) return [];
+  if (!won?.forced && belongsToOtherStory) return [];
 
   const first: StoryStep = won?.forced ? 'new-cluster' : old?.hasFailed ? 'leader-fails' : 'leader-steps-down';
   const leader = old?.leader ?? '';
-  const wait = won ? null : waiting(trigger, trigger.at, situation);
+  const wait = won ? null : timerStep(trigger, trigger.at, situation);
   const forced = history.raft.campaigns.findLast(
     ({ isForced, term }) => isForced && term > (old?.term ?? 0) && term === old?.steppedDownTo,
   );
-  const stepDown: Moving | null =
+  const stepDown: InProgress | null =
     wait?.phase.is === 'timers' && !history.raft.campaigns.some((campaign) => isAfter(campaign, trigger))
       ? {
           ...wait,
           step: first,
-          phase: old?.hasFailed ? { is: 'leader-stopped', leader } : steppedDown(leader, forced, old?.stepDown),
+          phase: old?.hasFailed ? { is: 'leader-stopped', leader } : steppedDownPhase(leader, forced, old?.stepDown),
         }
       : wait && { ...wait, step: 'election' };
   const recap: Ended | null =
@@ -46,7 +52,7 @@ export const leaderStories: Teller = (situation, found) => {
           outcome: won.forced
             ? { is: 'new-cluster', leader: won.leader }
             : {
-                ...NODES_UNCHANGED,
+                ...EMPTY_NODES_OUTCOME,
                 election: {
                   ...electionOf(won, trigger, situation),
                   ...(first === 'leader-steps-down' && { followsStepDown: true }),
@@ -57,8 +63,8 @@ export const leaderStories: Teller = (situation, found) => {
       : null;
   // A leader that hands over steps down only when its successor asks for its vote.
   const handover = history.raft.campaigns.findLast(({ isHandover, term }) => isHandover && term === old?.steppedDownTo);
-  const reading = voting(handover ?? trigger, situation) ?? stepDown ?? takingOver(won, situation) ?? recap;
-  return reading
+  const status = votingStep(handover ?? trigger, situation) ?? stepDown ?? takeoverStep(won, situation) ?? recap;
+  return status
     ? [
         {
           trigger,
@@ -66,8 +72,8 @@ export const leaderStories: Teller = (situation, found) => {
           actions: [won?.forced ? { kind: 'new-cluster', name: won.leader } : { kind: 'step-down', name: leader }],
           steps: [first, 'election'],
           nodes: first === 'leader-fails' ? [leader] : [],
-          findings: [found.standstill],
-          ...reading,
+          findings: [found.leaderOutage],
+          ...status,
         },
       ]
     : [];

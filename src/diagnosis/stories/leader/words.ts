@@ -2,14 +2,14 @@
 
 import { t } from '@lingui/core/macro';
 import type { Hindrance, StepDown } from '../../../protocol/story.ts';
-import { type CaptionText, listOf, say } from '../../words/wording.ts';
-import type { Outcome, PhaseWords } from '../shared-words.ts';
+import { type CaptionText, captionLines, shortList } from '../../words/wording.ts';
+import type { Outcome, PhaseTextBuilders } from '../shared-words.ts';
 
 export const leaderPhases = {
   'stepped-down': ({ leader, by, reason }) => {
-    if (!by) return say(stepDownText(leader, reason), hindranceText(reason?.hindrance) || timerText());
+    if (!by) return captionLines(stepDownText(leader, reason), hindranceText(reason?.hindrance) || timerText());
     const { node } = by;
-    return say(
+    return captionLines(
       t`${node} has unseated the leader, ${leader}.`,
       by.isForced
         ? t`You timed it out, and its next reply told the leader of a higher term (election number).`
@@ -17,31 +17,31 @@ export const leaderPhases = {
     );
   },
   'leader-stopped': ({ leader }) =>
-    say(t`The leader, ${leader}, has stopped its manager.`, t`Its disk was too full to store a change.`),
+    captionLines(t`The leader, ${leader}, has stopped its manager.`, t`Its disk was too full to store a change.`),
   timers: ({ missLeader }) =>
-    say(
+    captionLines(
       missLeader
         ? t`The other managers expect a heartbeat from the leader.`
         : t`A majority of the managers is up, but has no leader.`,
       timerText(),
     ),
   election: ({ candidates, needed, isHandover }) => {
-    const candidate = listOf(candidates);
+    const candidate = shortList(candidates);
     if (needed === 1)
-      return say(t`${candidate} starts an election.`, t`As the only manager, it needs only its own vote.`);
+      return captionLines(t`${candidate} starts an election.`, t`As the only manager, it needs only its own vote.`);
     const rule = t`Winning takes the votes of a majority of the managers.`;
-    if (isHandover) return say(t`The leader is being demoted, and has asked ${candidate} to take over.`, rule);
-    if (candidates.length > 1) return say(t`${candidate} timed out and compete in an election.`, rule);
-    return say(t`${candidate} timed out and started an election.`, rule);
+    if (isHandover) return captionLines(t`The leader is being demoted, and has asked ${candidate} to take over.`, rule);
+    if (candidates.length > 1) return captionLines(t`${candidate} timed out and compete in an election.`, rule);
+    return captionLines(t`${candidate} timed out and started an election.`, rule);
   },
   'split-vote': ({ term, needed, awaited, behind }) => {
-    const voters = listOf(awaited);
+    const voters = shortList(awaited);
     if (voters)
-      return say(
+      return captionLines(
         t`The election for term ${term} still waits for ${voters}.`,
         t`If a timer runs out first, a new election starts.`,
       );
-    return say(
+    return captionLines(
       behind
         ? t`${behind} was refused a vote, because its Raft log is behind.`
         : t`No candidate has ${needed} votes in term ${term}.`,
@@ -50,21 +50,27 @@ export const leaderPhases = {
   },
   majority: ({ leader, total }) =>
     total === 1
-      ? say(t`${leader} is the leader.`, t`As the only manager, it needs only its own vote.`)
-      : say(t`${leader} is the new leader.`, t`A majority of the managers has voted for it.`),
+      ? captionLines(t`${leader} is the leader.`, t`As the only manager, it needs only its own vote.`)
+      : captionLines(t`${leader} is the new leader.`, t`A majority of the managers has voted for it.`),
   'unknown-nodes': ({ leader, isForced, isOver }) => {
     const rest = isOver ? t`No node is Unknown any more.` : t`A working node counts as Unknown until it reports in.`;
-    if (isForced) return say(t`${leader} has forced a new cluster, and leads it as the only manager.`, rest);
-    return say(isOver ? t`${leader} has taken over.` : t`${leader} cannot know yet which nodes are alive.`, rest);
+    if (isForced) return captionLines(t`${leader} has forced a new cluster, and leads it as the only manager.`, rest);
+    return captionLines(
+      isOver ? t`${leader} has taken over.` : t`${leader} cannot know yet which nodes are alive.`,
+      rest,
+    );
   },
-} satisfies Partial<PhaseWords>;
+} satisfies Partial<PhaseTextBuilders>;
 
 const timerText = (): string => t`The first manager whose timer runs out starts an election.`;
 
 export function leaderRecap({ election, interrupted }: Outcome<'nodes'>): CaptionText {
   const leader = election?.leader ?? '';
   const reason = election?.stepDown;
-  const text = say(electedText(leader, reason), interruptedText(interrupted) || hindranceText(reason?.hindrance));
+  const text = captionLines(
+    electedText(leader, reason),
+    interruptedText(interrupted) || hindranceText(reason?.hindrance),
+  );
   return { ...text, keepsReason: true };
 }
 
@@ -114,13 +120,13 @@ function hindranceText(hindrance: Hindrance | undefined): string {
 }
 
 export const newClusterRecap = ({ leader }: Outcome<'new-cluster'>): CaptionText =>
-  say(
+  captionLines(
     t`${leader} now leads as the only manager.`,
     t`It has kept the services, but needs more managers to tolerate a failure.`,
   );
 
 /** Returns an empty string if there are no such nodes. */
 export function interruptedText(names: readonly string[] = []): string {
-  const nodes = listOf(names);
+  const nodes = shortList(names);
   return nodes && t`Swarm marked ${nodes} Down for a while, which ended the tasks there.`;
 }

@@ -13,8 +13,8 @@ import {
   type AbsentNode,
   disconnectedManager,
   hasDeparted,
-  hasNewEntry,
-  wasRefused,
+  hasRejoinedAsNewNode,
+  isFromRefusedJoin,
 } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
@@ -22,27 +22,35 @@ import { watchedLoss } from '../../facts/situation/watched-loss.ts';
 import { silencingClock } from '../../findings/clock-wrong/rule.ts';
 import { allowsRecovery } from '../../findings/finding-traits.ts';
 import { hasBadLink } from '../../findings/link-degraded/rule.ts';
-import { CLUSTER, type Found } from '../../findings/rule.ts';
-import { electionOf, isLatestElection, nextTimeout, REGISTRATION, takingOver, voting, waiting } from '../election.ts';
-import { type Replacement, replacedAt, replacementOf, rescheduling, staysStuck } from '../replacement.ts';
-import { nameOfRecord, placementsOf, problemOf } from '../slot-progress.ts';
+import { CLUSTER_SUBJECT, type FindingSet } from '../../findings/rule.ts';
 import {
+  canStartStory,
+  type DetectedStory,
+  type Dormant,
+  EMPTY_NODES_OUTCOME,
   type Ended,
-  INTRO,
-  inBursts,
-  isTold,
-  type Moving,
-  NODES_UNCHANGED,
-  PATIENCE,
-  type Silent,
-  scheduling,
-  type Teller,
-  type Telling,
-  timed,
-} from '../telling.ts';
+  groupIntoBursts,
+  INTRO_SPAN,
+  type InProgress,
+  STALLED_AFTER,
+  type StoryDetector,
+  schedulingPacing,
+  timedPacing,
+} from '../detected-story.ts';
+import {
+  electionOf,
+  isLatestElection,
+  nextTimeout,
+  REGISTRATION_TIME,
+  takeoverStep,
+  timerStep,
+  votingStep,
+} from '../election.ts';
+import { type Replacement, replacedAt, replacementOf, reschedulingStep, staysStuck } from '../replacement.ts';
+import { nameOfRecord, placementsOf, problemOf } from '../slot-progress.ts';
 
 /** The leader has stored a decision within this time. */
-const COMMIT = 0.01 * SECOND;
+const COMMIT_TIME = 0.01 * SECOND;
 /** A leader that can commit has replaced the tasks of a Down node within this time. */
 const ASSIGNED_WITHIN = 3 * SECOND;
 /** Nodes that fall silent together are marked Down within this time, because each has its own heartbeat. */
@@ -62,26 +70,28 @@ interface Loss {
   won: Leadership | undefined;
 }
 
-export const lossStories: Teller = (situation, found) => {
+export const lossStories: StoryDetector = (situation, found) => {
   const lost = situation.absent.flatMap((node): LostNode | [] => {
-    if (wasRefused(node, situation.history)) return [];
+    if (isFromRefusedJoin(node, situation.history)) return [];
     // Such a node is marked Down and returns every few seconds.
     if (!node.outage && silencingClock(node.name, situation, found)) return [];
     const down = node.node?.state === 'down' ? (situation.history.nodes.nodes.get(node.id)?.down ?? null) : null;
     const began = node.outage ? (node.silentSince ?? node.since) : down;
     // A node that was Down already changes nothing by failing in another way.
     const isNews = node.node?.state !== 'down' || (down !== null && !isAfter(began, down));
-    return isTold(began, situation) && isNews && !found.get(node.id, 'node-rejoining') ? { ...node, began, down } : [];
+    return canStartStory(began, situation) && isNews && !found.get(node.id, 'node-rejoining')
+      ? { ...node, began, down }
+      : [];
   });
   const bursts = (hasOutage: boolean, gap: Micros): Loss['nodes'][] =>
-    inBursts(
+    groupIntoBursts(
       lost.filter(({ outage }) => (outage !== null) === hasOutage),
       ({ began }) => began,
       gap,
     );
   const awaited = lost.filter(({ down }) => !down).sort((a, b) => a.began.id - b.began.id);
   return [...bursts(true, SECOND), ...bursts(false, DEADLINES_APART)].map((nodes) =>
-    tell(lossOf(nodes, situation), awaited, situation, found),
+    lossStory(lossOf(nodes, situation), awaited, situation, found),
   );
 };
 
@@ -95,7 +105,7 @@ function lossOf(nodes: Loss['nodes'], { history: { raft } }: Situation): Loss {
 }
 
 /** `awaited` are the lost nodes of all stories that are not Down yet. */
-function tell(loss: Loss, awaited: readonly LostNode[], situation: Situation, found: Found): Telling {
+function lossStory(loss: Loss, awaited: readonly LostNode[], situation: Situation, found: FindingSet): DetectedStory {
   const { nodes, trigger, leaderLost, won } = loss;
   const action = latest(nodes.map(({ began }) => began)) ?? trigger;
   const down = latest(nodes.map((node) => node.down));
@@ -115,14 +125,14 @@ function tell(loss: Loss, awaited: readonly LostNode[], situation: Situation, fo
   if (tasks.replaced.length > 0) steps.push('rescheduled');
 
   const election = hasElection && isLatestElection(won, situation) ? leaderLost : null;
-  const reading =
-    (election && voting(election, situation)) ??
-    failure(loss, action, situation, found) ??
-    (election && !won ? waiting(election, introEnd(action, situation), situation) : null) ??
-    (election && takingOver(won, situation)) ??
+  const status =
+    (election && votingStep(election, situation)) ??
+    failureStep(loss, action, situation, found) ??
+    (election && !won ? timerStep(election, introEnd(action, situation), situation) : null) ??
+    (election && takeoverStep(won, situation)) ??
     (situation.hasLeader
-      ? (heartbeats(loss, action, hasElection, awaited, situation) ??
-        (down && replacing(loss, down, tasks, situation, found)))
+      ? (heartbeatStep(loss, action, hasElection, awaited, situation) ??
+        (down && replacementStatus(loss, down, tasks, situation, found)))
       : null);
   const isOver = down && nodes.every((node) => node.down);
   return {
@@ -133,15 +143,15 @@ function tell(loss: Loss, awaited: readonly LostNode[], situation: Situation, fo
     steps,
     nodes: nodes.map(({ name }) => name),
     findings: nodes.map(({ id }) => found.absenceOf(id)),
-    ...(reading ?? { lastsUntil: isOver ? replacedAt(tasks, down) : Number.POSITIVE_INFINITY }),
+    ...(status ?? { lastsUntil: isOver ? replacedAt(tasks, down) : Number.POSITIVE_INFINITY }),
   };
 }
 
 /** Returns the actions. If the only manager is disconnected, that is the reason why it marks the others Down. */
 function actionsOf({ nodes }: Loss, { reach }: Situation): StoryAction[] {
   const manager = nodes[0].outage === null && disconnectedManager(reach);
-  const own = nodes.map(({ name, outage }): StoryAction => ({ kind: outage ?? 'down', name }));
-  return manager ? [{ kind: 'cable', name: manager.name }, ...own] : own;
+  const nodeActions = nodes.map(({ name, outage }): StoryAction => ({ kind: outage ?? 'down', name }));
+  return manager ? [{ kind: 'cable', name: manager.name }, ...nodeActions] : nodeActions;
 }
 
 /** The leader was already missing its heartbeats for another reason, so its failure starts no clock. */
@@ -161,14 +171,14 @@ function firstStep({ nodes, leaderLost }: Loss): StoryStep {
 /** Returns when the first phase ends. It leaves most of a short election timeout to the phase that explains it. */
 function introEnd(action: EventRef, { reach }: Situation): Micros {
   const timeout = reach.leader === null && reach.hasQuorum ? nextTimeout(reach) : undefined;
-  return action.at + Math.min(INTRO, Math.round(((timeout?.at ?? Number.POSITIVE_INFINITY) - action.at) / 3));
+  return action.at + Math.min(INTRO_SPAN, Math.round(((timeout?.at ?? Number.POSITIVE_INFINITY) - action.at) / 3));
 }
 
-function failure(loss: Loss, action: EventRef, situation: Situation, found: Found): Moving | null {
+function failureStep(loss: Loss, action: EventRef, situation: Situation, found: FindingSet): InProgress | null {
   const { nodes, trigger, leaderLost, won } = loss;
   const { now, history, reach } = situation;
   // The timers of an election that is under way keep changing, so only the leader's loss is timed by them.
-  const until = leaderLost ? introEnd(action, situation) : action.at + INTRO;
+  const until = leaderLost ? introEnd(action, situation) : action.at + INTRO_SPAN;
   const worst =
     nodes.find(({ began }) => began === leaderLost) ?? nodes.find(({ role }) => role === 'manager') ?? nodes[0];
   const hasVoted =
@@ -177,7 +187,7 @@ function failure(loss: Loss, action: EventRef, situation: Situation, found: Foun
   if (!worst.outage || now >= until || hasVoted || nodes.some(({ down }) => down)) return null;
   if (!leaderLost && wasSilentBefore(worst, situation)) return null;
   // The loss of the quorum has its own story.
-  if ((found.get(CLUSTER.id, 'quorum-lost', 'no-manager')?.since.id ?? 0) >= trigger.id) return null;
+  if ((found.get(CLUSTER_SUBJECT.id, 'quorum-lost', 'no-manager')?.since.id ?? 0) >= trigger.id) return null;
   const { outage, role } = worst;
   const isAlike = nodes.every((node) => node.outage === outage);
   const rejoining = reach.group.filter(({ nodeId }) => found.get(nodeId, 'node-rejoining')).map(({ name }) => name);
@@ -195,17 +205,17 @@ function failure(loss: Loss, action: EventRef, situation: Situation, found: Foun
       ...(hasBadLink(reach.group, situation.snapshot.links) && { isDoubtful: true }),
       ...(rejoining.length > 0 && reach.group.length - rejoining.length < reach.needed && { awaited: rejoining }),
     },
-    pacing: timed(`failed ${action.id}`, action.at, until, 3000),
+    pacing: timedPacing(`failed ${action.id}`, action.at, until, 3000),
   };
 }
 
-function heartbeats(
+function heartbeatStep(
   { nodes }: Loss,
   action: EventRef,
   hasElection: boolean,
   all: readonly LostNode[],
   situation: Situation,
-): Moving | null {
+): InProgress | null {
   const deadline = ({ node }: LostNode): number => node?.silence?.downAt ?? Number.POSITIVE_INFINITY;
   const awaited = nodes
     .filter(({ down }) => !down)
@@ -214,13 +224,16 @@ function heartbeats(
   if (!first) return null;
   const { snapshot, history } = situation;
   const leadership = history.raft.leaderships.at(-1);
-  const since = Math.max(action.at + INTRO, leadership && leadership.id > action.id ? leadership.at + REGISTRATION : 0);
+  const since = Math.max(
+    action.at + INTRO_SPAN,
+    leadership && leadership.id > action.id ? leadership.at + REGISTRATION_TIME : 0,
+  );
   const until = Math.max(0, ...awaited.map(({ node }) => node?.silence?.downAt ?? 0));
   const seconds = until > since ? toSeconds(until - since) : null;
-  const ofJobs = snapshot.services
+  const jobTasks = snapshot.services
     .flatMap(({ id }) => situation.tasks.completing(id))
     .filter(({ nodeId }) => situation.nodeWithId(nodeId ?? '')?.state !== 'down');
-  const counted = snapshot.services.reduce((sum, { running }) => sum + running, ofJobs.length);
+  const counted = snapshot.services.reduce((sum, { running }) => sum + running, jobTasks.length);
   // The managers' count leaves out the tasks of removed services.
   const dead = situation.deadTasks.filter(({ task }) => situation.serviceWithId(task.serviceId ?? ''));
   const names = [...new Set(all.map(({ name }) => name))];
@@ -234,16 +247,16 @@ function heartbeats(
       node: first.name,
       ...(names.length > 1 && { awaited: names }),
       hasLeft: first.outage === 'left',
-      ...(hasNewEntry(first, situation.nodeWithId) && { isOldEntry: true }),
+      ...(hasRejoinedAsNewNode(first, situation.nodeWithId) && { isOldEntry: true }),
       seconds,
       running: counted - dead.length,
       counted,
-      ...(situation.withStaleCount.size > 0 && { hasStaleCount: true }),
+      ...(situation.servicesWithStaleCount.size > 0 && { hasStaleCount: true }),
     },
     pacing: {
       ...(seconds === null
         ? { key, readMs: 3800, span: 12 * SECOND, change: 'elections' }
-        : timed(key, since, until + COMMIT, 3800)),
+        : timedPacing(key, since, until + COMMIT_TIME, 3800)),
       isWait: true,
     },
   };
@@ -252,7 +265,7 @@ function heartbeats(
 const hasPlacedSuccessor = (record: TaskRecord): boolean =>
   record.slot.slice(record.slot.indexOf(record) + 1).some(({ nodeId }) => nodeId !== null);
 
-function isSound({ snapshot }: Situation, found: Found): boolean {
+function isHealthy({ snapshot }: Situation, found: FindingSet): boolean {
   return (
     found.all.every(allowsRecovery) &&
     snapshot.services.every((service) => isJob(service) || (service.live ?? service.running) >= service.desired)
@@ -262,7 +275,7 @@ function isSound({ snapshot }: Situation, found: Found): boolean {
 /** One problem often reveals the next, so a swarm has recovered only once the visitors have had none for this long. */
 const CALM_FOR = 5 * SECOND;
 
-const areVisitorsInTrouble = (trigger: EventRef, { snapshot, now }: Situation): boolean =>
+const areVisitorsAffected = (trigger: EventRef, { snapshot, now }: Situation): boolean =>
   (snapshot.visitors?.troubles ?? []).some(
     ({ worsenedAt, endedAt }) => worsenedAt >= trigger.at && now - (endedAt ?? now) < CALM_FOR,
   );
@@ -272,18 +285,18 @@ function areClientsWaiting({ nodes }: Loss, { snapshot }: Situation): boolean {
   return nodes.some(({ name, down }) => down && waiting.some(({ host, sentAt }) => host === name && sentAt <= down.at));
 }
 
-function replacing(
+function replacementStatus(
   loss: Loss,
   down: EventRef,
   tasks: Replacement,
   situation: Situation,
-  found: Found,
-): Moving | Ended | Silent {
+  found: FindingSet,
+): InProgress | Ended | Dormant {
   const { nodes } = loss;
   const { now } = situation;
-  const isMoving = now - down.at < PATIENCE;
+  const isRecent = now - down.at < STALLED_AFTER;
   const isPlacing = tasks.unfilled > 0 || (tasks.pending.length > 0 && !staysStuck(tasks.pending, tasks, situation));
-  if (isMoving && isPlacing && tasks.replaced.some(({ left }) => !left)) {
+  if (isRecent && isPlacing && tasks.replaced.some(({ left }) => !left)) {
     const replaced = tasks.replaced.filter(({ left }) => !left);
     const hosts = nodes.filter(({ id }) => replaced.some(({ nodeId }) => nodeId === id));
     const last = hosts.find((node) => node.down === down) ?? hosts.at(-1) ?? nodes[0];
@@ -300,13 +313,13 @@ function replacing(
         hasLeft: last.outage === 'left',
         isCutOff: last.outage === 'partition' || last.outage === 'cable' || last.wasCutOff === true,
         tasks: names,
-        ...(hasNewEntry(last, situation.nodeWithId) && { isOldEntry: true }),
+        ...(hasRejoinedAsNewNode(last, situation.nodeWithId) && { isOldEntry: true }),
         ...(isHeldUp && { isHeldUp }),
       },
-      pacing: scheduling(`down ${down.id}`, 3000, 0.055),
+      pacing: schedulingPacing(`down ${down.id}`, 3000, 0.055),
     };
   }
-  const starting = isMoving ? rescheduling(tasks, 'rescheduled', down.id, situation) : null;
+  const starting = isRecent ? reschedulingStep(tasks, 'rescheduled', down.id, situation) : null;
   if (starting) return starting;
   const { obstacle } = tasks;
   const outcome = outcomeOf(loss, down, tasks, situation, found);
@@ -322,11 +335,17 @@ function replacing(
   };
 }
 
-function outcomeOf(loss: Loss, down: EventRef, tasks: Replacement, situation: Situation, found: Found): StoryOutcome {
+function outcomeOf(
+  loss: Loss,
+  down: EventRef,
+  tasks: Replacement,
+  situation: Situation,
+  found: FindingSet,
+): StoryOutcome {
   const { nodes, trigger, leaderLost, won } = loss;
   const machines = nodes.flatMap(({ machine, outage }) => (machine && !hasDeparted(outage) ? machine : []));
-  const rejoined = nodes.filter((node) => hasNewEntry(node, situation.nodeWithId)).map(({ name }) => name);
-  const stillRunning = situation.oldContainers(machines);
+  const rejoined = nodes.filter((node) => hasRejoinedAsNewNode(node, situation.nodeWithId)).map(({ name }) => name);
+  const stillRunning = situation.countOldContainers(machines);
   const watched = watchedLoss(
     nodes.map(({ id }) => id),
     situation,
@@ -334,10 +353,10 @@ function outcomeOf(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
   const hasRecovered =
     stillRunning + tasks.jobTasks === 0 &&
     !watched.mayStillRun &&
-    isSound(situation, found) &&
-    !areVisitorsInTrouble(trigger, situation);
+    isHealthy(situation, found) &&
+    !areVisitorsAffected(trigger, situation);
   return {
-    ...NODES_UNCHANGED,
+    ...EMPTY_NODES_OUTCOME,
     election:
       won && leaderLost && !won.forced && !won.ended && won.leader === situation.reach.leader
         ? electionOf(won, leaderLost, situation)

@@ -3,16 +3,16 @@ import { plural, t } from '@lingui/core/macro';
 import { mayStillRunText, stillRunningText } from '../../words/findings/node-words.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
 import { isIntroduced } from '../../words/introduced-terms.ts';
-import { type CaptionText, listOf, say } from '../../words/wording.ts';
+import { type CaptionText, captionLines, shortList } from '../../words/wording.ts';
 import { placementText } from '../placement-words.ts';
-import { type Outcome, type Phase, type PhaseWords, taskList } from '../shared-words.ts';
+import { type Outcome, type Phase, type PhaseTextBuilders, taskList } from '../shared-words.ts';
 
 export const lossPhases = {
-  failed: (phase) => say(failureText(phase), reactionText(phase)),
+  failed: (phase) => captionLines(failureText(phase), reactionText(phase)),
   heartbeats: (phase) => {
     const entryOf = (name: string): string => (phase.isOldEntry && name === phase.node ? oldEntryOf(name) : name);
-    const node = listOf((phase.awaited ?? [phase.node]).map(entryOf));
-    return say(
+    const node = shortList((phase.awaited ?? [phase.node]).map(entryOf));
+    return captionLines(
       t`The leader waits before it gives up on ${node}.`,
       phase.hasLeft
         ? t`A node that leaves does not tell the managers.`
@@ -21,7 +21,7 @@ export const lossPhases = {
   },
   down: ({ node, isOldEntry, isHeldUp, ...phase }) => {
     const tasks = taskList(phase);
-    return say(
+    return captionLines(
       isOldEntry ? t`The old entry of ${node} is marked Down.` : t`${node} is marked Down.`,
       isHeldUp
         ? t`No node has been assigned yet to replace ${tasks}.`
@@ -29,12 +29,12 @@ export const lossPhases = {
     );
   },
   rescheduling: placementText,
-} satisfies Partial<PhaseWords>;
+} satisfies Partial<PhaseTextBuilders>;
 
 const oldEntryOf = (node: string): string => t`the old entry of ${node}`;
 
 function failureText({ nodes, outage, isAlike }: Phase<'failed'>): string {
-  const names = listOf(nodes);
+  const names = shortList(nodes);
   if (nodes.length === 1 || (isAlike && outage === 'partition')) return outageText(names, outage);
   return isAlike && outage === 'power' ? t`${names} are powered off.` : t`${names} no longer report to the swarm.`;
 }
@@ -59,8 +59,8 @@ function reactionText({ nodes, role, quorum, leader, isDoubtful, awaited }: Phas
 
 export function lossRecap(outcome: Outcome<'nodes'>, lost: readonly string[]): CaptionText {
   const { hasRecovered, rejoined = [] } = outcome;
-  const nodes = listOf(lost.map((node) => (rejoined.includes(node) ? oldEntryOf(node) : node)));
-  return say(
+  const nodes = shortList(lost.map((node) => (rejoined.includes(node) ? oldEntryOf(node) : node)));
+  return captionLines(
     outcome.down?.left && rejoined.length === 0
       ? plural(lost.length, { one: `${nodes} has left the swarm.`, other: `${nodes} have left the swarm.` })
       : hasRecovered

@@ -4,10 +4,10 @@
  */
 import type { MemberChange, MemberStep } from '../../../protocol/story.ts';
 import { type EventRef, latest, SECOND } from '../../facts/history/event-ref.ts';
-import type { Milestone, Transition } from '../../facts/history/member-history.ts';
+import type { MemberTransition, Milestone } from '../../facts/history/member-history.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import type { Found } from '../../findings/rule.ts';
-import { type Ended, isTold, type Moving, type Teller } from '../telling.ts';
+import type { FindingSet } from '../../findings/rule.ts';
+import { canStartStory, type Ended, type InProgress, type StoryDetector } from '../detected-story.ts';
 
 /** A step that takes longer is held up, and a finding says why. */
 const STEP_WITHIN = 3 * SECOND;
@@ -34,31 +34,33 @@ const MILESTONES: Record<MemberChange, Milestone[]> = {
   leave: [],
 };
 
-const lastEventOf = (one: Transition): EventRef =>
-  latest(MILESTONES[one.change].map((milestone) => one.reached[milestone])) ?? one;
+const lastEventOf = (transition: MemberTransition): EventRef =>
+  latest(MILESTONES[transition.change].map((milestone) => transition.reached[milestone])) ?? transition;
 
-export const memberStories: Teller = (situation, found) => {
+export const memberStories: StoryDetector = (situation, found) => {
   const all = situation.history.members.latest;
   const action = all.at(-1);
-  if (!action || !isTold(action, situation)) return [];
-  const outline = { action, nodes: [action.host], findings: [] };
+  if (!action || !canStartStory(action, situation)) return [];
+  const base = { action, nodes: [action.host], findings: [] };
   if (action.change === 'leave') {
     if (situation.snapshot.machines.some(({ swarm }) => swarm !== 'inactive')) return [];
     const outcome = { is: 'dissolved', node: action.host } as const;
-    return [{ ...outline, actions: [], trigger: action, steps: ['node-leaves'], ended: action, outcome }];
+    return [{ ...base, actions: [], trigger: action, steps: ['node-leaves'], ended: action, outcome }];
   }
-  const group = all.filter((one) => isTold(one, situation) && isInForce(one, situation));
+  const group = all.filter((transition) => canStartStory(transition, situation) && isInForce(transition, situation));
   const [trigger] = group;
   if (!trigger || !group.includes(action)) return [];
-  const open = group.find((one) => stepOf(one, situation, found));
-  const reading = open ? moving(open, open === trigger, situation, found) : recap(group, action, situation, found);
-  const steps = progressOf(open ?? action, situation, found).map(([step]) => step);
+  const unfinished = group.find((transition) => stepOf(transition, situation, found));
+  const status = unfinished
+    ? currentStep(unfinished, unfinished === trigger, situation, found)
+    : recap(group, action, situation, found);
+  const steps = progressOf(unfinished ?? action, situation, found).map(([step]) => step);
   const actions = group.flatMap(({ change, host }) => (change === 'leave' ? [] : { kind: change, name: host }));
-  return reading ? [{ ...outline, trigger, actions, steps, ...reading }] : [];
+  return status ? [{ ...base, trigger, actions, steps, ...status }] : [];
 };
 
 /** Returns false for a join that was refused, and for a change of role that was lost or undone. */
-function isInForce({ id, change, host, nodeId = '' }: Transition, situation: Situation): boolean {
+function isInForce({ id, change, host, nodeId = '' }: MemberTransition, situation: Situation): boolean {
   if (change === 'init' || change === 'join') {
     const { swarm } = situation.machineNamed(host) ?? {};
     return swarm === 'pending' || swarm === 'active';
@@ -72,9 +74,9 @@ function isInForce({ id, change, host, nodeId = '' }: Transition, situation: Sit
 
 /** Returns the steps, each with whether it is done. */
 function progressOf(
-  { change, host, nodeId = '', reached }: Transition,
+  { change, host, nodeId = '', reached }: MemberTransition,
   situation: Situation,
-  found: Found,
+  found: FindingSet,
 ): [MemberStep, unknown][] {
   const [machine, node] = [situation.machineNamed(host), situation.nodeWithId(nodeId)];
   const raft: [MemberStep, unknown][] = [
@@ -102,18 +104,25 @@ function progressOf(
   ];
 }
 
-const stepOf = (one: Transition, situation: Situation, found: Found): MemberStep | undefined =>
-  progressOf(one, situation, found).find(([, isDone]) => !isDone)?.[0];
+const stepOf = (transition: MemberTransition, situation: Situation, found: FindingSet): MemberStep | undefined =>
+  progressOf(transition, situation, found).find(([, isDone]) => !isDone)?.[0];
 
 /** Returns a host's current step. Of several hosts, only the first is shown in slow motion. */
-function moving(one: Transition, isFirst: boolean, situation: Situation, found: Found): Moving | null {
-  const step = stepOf(one, situation, found);
-  const last = lastEventOf(one);
-  const machine = situation.machineNamed(one.host);
-  if (!step || situation.now - last.at >= STEP_WITHIN || (found.standstill && step !== 'founded')) return null;
+function currentStep(
+  transition: MemberTransition,
+  isFirst: boolean,
+  situation: Situation,
+  found: FindingSet,
+): InProgress | null {
+  const step = stepOf(transition, situation, found);
+  const last = lastEventOf(transition);
+  const machine = situation.machineNamed(transition.host);
+  if (!step || situation.now - last.at >= STEP_WITHIN || (found.leaderOutage && step !== 'founded')) return null;
   const isAway =
-    !machine?.power || machine.daemon !== 'running' || (one.change === 'promote' && found.absenceOf(one.nodeId));
-  if (step === 'leaves-raft' ? found.get(one.nodeId ?? '', 'demotion-blocked') : isAway) return null;
+    !machine?.power ||
+    machine.daemon !== 'running' ||
+    (transition.change === 'promote' && found.absenceOf(transition.nodeId));
+  if (step === 'leaves-raft' ? found.get(transition.nodeId ?? '', 'demotion-blocked') : isAway) return null;
   // Under overload the user waits for the new nodes.
   const isPaced = isFirst && found.withCode('overloaded').length === 0;
   const span = USUAL_MS[step] * 1000;
@@ -121,18 +130,26 @@ function moving(one: Transition, isFirst: boolean, situation: Situation, found: 
     step,
     cause: last.id,
     since: last.at,
-    phase: { is: 'membership', change: one.change, step, node: one.host },
-    ...(isPaced && { pacing: { key: `${step} ${one.id}`, readMs: READ_MS, span, change: 'elections' } }),
+    phase: { is: 'membership', change: transition.change, step, node: transition.host },
+    ...(isPaced && { pacing: { key: `${step} ${transition.id}`, readMs: READ_MS, span, change: 'elections' } }),
   };
 }
 
-function recap(group: readonly Transition[], action: Transition, situation: Situation, found: Found): Ended | null {
+function recap(
+  group: readonly MemberTransition[],
+  action: MemberTransition,
+  situation: Situation,
+  found: FindingSet,
+): Ended | null {
   const { history, reach, quorum, nodeWithId } = situation;
   const { change, nodeId = '' } = action;
   const { role } = nodeWithId(nodeId) ?? {};
   if (!role || reach.leader === null || change === 'leave') return null;
-  const nodes = group.filter((one) => nodeWithId(one.nodeId ?? '')?.role === role).map(({ host }) => host);
-  const hasHandedOver = change === 'demote' && group.some((one) => history.raft.before(one)?.leader === one.host);
+  const nodes = group
+    .filter((transition) => nodeWithId(transition.nodeId ?? '')?.role === role)
+    .map(({ host }) => host);
+  const hasHandedOver =
+    change === 'demote' && group.some((transition) => history.raft.before(transition)?.leader === transition.host);
   return {
     ended: latest(group.map(lastEventOf)) ?? action,
     outcome: {
@@ -142,7 +159,7 @@ function recap(group: readonly Transition[], action: Transition, situation: Situ
       role,
       quorum,
       ...(hasHandedOver && { newLeader: reach.leader }),
-      ...(group.some((one) => found.absenceOf(one.nodeId)) && { isAbsent: true }),
+      ...(group.some((transition) => found.absenceOf(transition.nodeId)) && { isAbsent: true }),
       ...(found.get(nodeId, 'node-idle') && { staysEmpty: true }),
     },
   };

@@ -4,15 +4,23 @@ import { isLostForGood, type QuorumFigures } from '../../../protocol/finding.ts'
 import type { StoryAction, StoryPhase, StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { RECENT } from '../../findings/failure-causes.ts';
-import { CLUSTER } from '../../findings/rule.ts';
-import { type Ended, EXPLANATION, isTold, type Moving, PATIENCE, type Teller, timed } from '../telling.ts';
+import { FAILURE_COUNTS_FOR } from '../../findings/failure-causes.ts';
+import { CLUSTER_SUBJECT } from '../../findings/rule.ts';
+import {
+  canStartStory,
+  type Ended,
+  EXPLANATION_SPAN,
+  type InProgress,
+  STALLED_AFTER,
+  type StoryDetector,
+  timedPacing,
+} from '../detected-story.ts';
 
 const lastStep = (containers: number): StoryStep => (containers > 0 ? 'still-serving' : 'nothing-runs');
 
-export const quorumStories: Teller = (situation, found) => {
-  const loss = found.get(CLUSTER.id, 'quorum-lost');
-  if (loss?.severity !== 'problem' || !isTold(loss.since, situation)) return [];
+export const quorumStories: StoryDetector = (situation, found) => {
+  const loss = found.get(CLUSTER_SUBJECT.id, 'quorum-lost');
+  if (loss?.severity !== 'problem' || !canStartStory(loss.since, situation)) return [];
   const {
     since: trigger,
     figures: { quorum, containers, missing, disconnected, firewalled },
@@ -20,32 +28,32 @@ export const quorumStories: Teller = (situation, found) => {
   // The counts of an outdated manager are not what it takes to recover.
   if (!quorum?.total || containers === null || loss.figures.outdated) return [];
   const isolated = disconnected ?? firewalled;
-  const reading =
-    losing(
+  const status =
+    lossStep(
       trigger,
       // The name of a host that has joined again would point at a working manager.
       missing.some(({ hasRejoined }) => hasRejoined)
         ? []
         : [...(quorum.total > 1 && isolated ? [isolated] : []), ...missing.map(({ node }) => node)],
       situation,
-    ) ?? consequences(trigger, quorum, containers, isLostForGood(quorum, missing), situation);
+    ) ?? consequenceStatus(trigger, quorum, containers, isLostForGood(quorum, missing), situation);
   const managers = situation.absent.filter(({ role }) => role === 'manager').map(({ id }) => found.absenceOf(id));
   const steps: StoryStep[] = ['quorum-lost', 'no-leader', 'changes-refused', lastStep(containers)];
   const actions = missing.map(({ node }): StoryAction => ({ kind: 'no-quorum', name: node }));
-  return [{ trigger, action: trigger, actions, steps, findings: [loss, ...managers], ...reading }];
+  return [{ trigger, action: trigger, actions, steps, findings: [loss, ...managers], ...status }];
 };
 
-function losing(trigger: EventRef, nodes: string[], { now, reach, quorum, history }: Situation): Moving | null {
+function lossStep(trigger: EventRef, nodes: string[], { now, reach, quorum, history }: Situation): InProgress | null {
   const { id: cause, at } = trigger;
-  if (now < at + EXPLANATION)
+  if (now < at + EXPLANATION_SPAN)
     return {
       step: 'quorum-lost',
       cause,
       phase: { is: 'quorum-lost', nodes, quorum },
-      pacing: timed(`quorum-lost ${cause}`, at, at + EXPLANATION, 4000),
+      pacing: timedPacing(`quorum-lost ${cause}`, at, at + EXPLANATION_SPAN, 4000),
     };
   const { leader, ended } = history.raft.before(trigger) ?? {};
-  if (!reach.staleLeader || reach.staleLeader !== leader || ended || now - at > PATIENCE) return null;
+  if (!reach.staleLeader || reach.staleLeader !== leader || ended || now - at > STALLED_AFTER) return null;
   return {
     step: 'no-leader',
     cause,
@@ -54,13 +62,13 @@ function losing(trigger: EventRef, nodes: string[], { now, reach, quorum, histor
   };
 }
 
-function consequences(
+function consequenceStatus(
   trigger: EventRef,
   quorum: QuorumFigures,
   containers: number,
   isFinal: boolean,
   { now, history, absent, snapshot }: Situation,
-): Moving | Ended {
+): InProgress | Ended {
   const locked = absent
     .filter(({ outage }) => outage === 'locked')
     .map(({ name }) => name)
@@ -74,17 +82,19 @@ function consequences(
     ['changes-refused', { is: 'changes-refused' }],
     [lastStep(containers), { is: 'still-serving', containers }],
   ];
-  let since = Math.max(trigger.at + EXPLANATION, last.at);
+  let since = Math.max(trigger.at + EXPLANATION_SPAN, last.at);
   for (const [step, phase] of phases) {
-    const until = since + EXPLANATION;
-    if (now < until) return { step, cause: last.id, phase, pacing: timed(`${step} ${trigger.id}`, since, until, 4000) };
+    const until = since + EXPLANATION_SPAN;
+    if (now < until)
+      return { step, cause: last.id, phase, pacing: timedPacing(`${step} ${trigger.id}`, since, until, 4000) };
     since = until;
   }
   // Without a manager the services are unknown, so no finding says this.
   const failsRequests =
     quorum.reachable === 0 &&
     snapshot.network?.connections.some(
-      ({ from, to, lastFailure }) => !from && to && lastFailure && lastFailure.at > Math.max(trigger.at, now - RECENT),
+      ({ from, to, lastFailure }) =>
+        !from && to && lastFailure && lastFailure.at > Math.max(trigger.at, now - FAILURE_COUNTS_FOR),
     );
   return {
     ended: { id: trigger.id, at: since },

@@ -1,45 +1,45 @@
 /** Builds the captions for a lost quorum: one for each phase, and the closing summary (recap). */
 import { plural, t } from '@lingui/core/macro';
 import { lockedText } from '../../words/findings/outage-text.ts';
-import { type CaptionText, listOf, say } from '../../words/wording.ts';
-import type { Outcome, PhaseWords } from '../shared-words.ts';
+import { type CaptionText, captionLines, shortList } from '../../words/wording.ts';
+import type { Outcome, PhaseTextBuilders } from '../shared-words.ts';
 
 export const quorumPhases = {
   'quorum-lost': ({ quorum: { total, needed }, ...phase }) => {
-    const nodes = listOf([...new Set(phase.nodes)]);
+    const nodes = shortList([...new Set(phase.nodes)]);
     if (total === 1)
-      return say(
+      return captionLines(
         t`Without ${nodes}, no manager is at work.`,
         t`No other node can take over, because workers do not vote.`,
       );
-    return say(
+    return captionLines(
       nodes ? t`Without ${nodes}, the quorum is lost.` : t`The quorum is lost.`,
       t`Every change needs a majority of the managers: ${needed} of ${total}.`,
     );
   },
   'stepping-down': ({ leader }) =>
-    say(
+    captionLines(
       t`${leader} still acts as leader, but cannot change anything.`,
       t`It will step down once it notices that it has lost its majority.`,
     ),
   'no-leader': ({ locked, steppedDown: leader }) =>
-    say(
+    captionLines(
       leader ? t`The swarm has no leader: ${leader} lost its majority and stepped down.` : t`The swarm has no leader.`,
       lockedText(locked) || t`Too few managers are in contact to elect one.`,
     ),
   'changes-refused': () =>
-    say(
+    captionLines(
       t`The swarm cannot change anything.`,
       t`Commands such as \`docker service scale\` fail or hang, and failed tasks are not replaced.`,
     ),
   'still-serving': ({ containers }) =>
     containers === 0
-      ? say(t`No container is running in the swarm.`, t`No task can be started until the quorum is back.`)
-      : say(
+      ? captionLines(t`No container is running in the swarm.`, t`No task can be started until the quorum is back.`)
+      : captionLines(
           plural(containers, { one: '# container keeps running.', other: '# containers keep running.' }),
           t`Running tasks and published ports do not need a leader.`,
         ),
-} satisfies Partial<PhaseWords>;
+} satisfies Partial<PhaseTextBuilders>;
 
 export function quorumRecap(outcome: Outcome<'quorum'>): CaptionText {
   const { reachable, total } = outcome.quorum;
@@ -47,7 +47,7 @@ export function quorumRecap(outcome: Outcome<'quorum'>): CaptionText {
     reachable === 0
       ? t`With no manager at work, the swarm accepts no changes.`
       : t`With ${reachable} of ${total} managers in contact, the swarm accepts no changes.`;
-  return { ...say(lead, prospectText(outcome)), keepsReason: Boolean(outcome.isFinal || outcome.locked) };
+  return { ...captionLines(lead, prospectText(outcome)), keepsReason: Boolean(outcome.isFinal || outcome.locked) };
 }
 
 function prospectText({ quorum: { needed }, containers, locked, isFinal, failsRequests }: Outcome<'quorum'>): string {

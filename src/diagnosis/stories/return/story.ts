@@ -10,28 +10,36 @@ import type { ReturnedNode, StoryAction, StoryStep } from '../../../protocol/sto
 import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { Leadership } from '../../facts/history/raft-history.ts';
 import { predecessorOf } from '../../facts/history/task-record.ts';
-import { BOOT, REJOINS_WITHIN, type ReturnedMachine } from '../../facts/situation/returned-nodes.ts';
+import { BOOT_TIME, REJOINS_WITHIN, type ReturnedMachine } from '../../facts/situation/returned-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
-import { pairsOf } from '../../findings/link-pairs.ts';
-import type { Entry, Found } from '../../findings/rule.ts';
-import { electionOf, isLatestElection, REGISTRATION, steppedDown, takingOver, voting, waiting } from '../election.ts';
-import { replacementOf } from '../replacement.ts';
-import { isDelayed, namesOf, problemOf, repeatedFailureOf, sorted } from '../slot-progress.ts';
+import { faultyPairsOf } from '../../findings/link-pairs.ts';
+import type { FindingEntry, FindingSet } from '../../findings/rule.ts';
 import {
+  canStartStory,
+  type DetectedStory,
+  EMPTY_NODES_OUTCOME,
   type Ended,
-  EXPLANATION,
-  inBursts,
-  isTold,
-  type Moving,
-  NODES_UNCHANGED,
-  scheduling,
-  type Teller,
-  type Telling,
-  timed,
-} from '../telling.ts';
+  EXPLANATION_SPAN,
+  groupIntoBursts,
+  type InProgress,
+  type StoryDetector,
+  schedulingPacing,
+  timedPacing,
+} from '../detected-story.ts';
+import {
+  electionOf,
+  isLatestElection,
+  REGISTRATION_TIME,
+  steppedDownPhase,
+  takeoverStep,
+  timerStep,
+  votingStep,
+} from '../election.ts';
+import { replacementOf } from '../replacement.ts';
+import { isDelayed, problemOf, repeatedFailureOf, sortTasks, taskNameFields } from '../slot-progress.ts';
 
-interface Return {
+interface NodeReturn {
   nodes: [ReturnedMachine, ...ReturnedMachine[]];
   trigger: EventRef;
   action: EventRef;
@@ -42,14 +50,14 @@ interface Return {
   won: Leadership | undefined;
 }
 
-export const returnStories: Teller = (situation, found) =>
-  inBursts(
-    situation.returned.filter(({ repaired }) => isTold(repaired, situation)),
+export const returnStories: StoryDetector = (situation, found) =>
+  groupIntoBursts(
+    situation.returned.filter(({ repaired }) => canStartStory(repaired, situation)),
     ({ repaired }) => repaired,
     SECOND,
-  ).map((nodes) => tell(returnOf(nodes, situation), situation, found));
+  ).map((nodes) => returnStory(returnOf(nodes, situation), situation, found));
 
-function returnOf(nodes: Return['nodes'], situation: Situation): Return {
+function returnOf(nodes: NodeReturn['nodes'], situation: Situation): NodeReturn {
   const { raft } = situation.history;
   const trigger = nodes[0].repaired;
   const action = latest(nodes.map(({ repaired }) => repaired)) ?? trigger;
@@ -89,7 +97,7 @@ function wasLeaderless(
   return managers.has(leader) && ended !== null && !hasFailed && ended.at - trigger.at < REJOINS_WITHIN;
 }
 
-function tell(story: Return, situation: Situation, found: Found): Telling {
+function returnStory(story: NodeReturn, situation: Situation, found: FindingSet): DetectedStory {
   const { nodes, trigger, action, unseated, election, won } = story;
   const { now, reach, snapshot } = situation;
   const steps: StoryStep[] = [nodes.every(({ isHealed }) => isHealed) ? 'heals' : 'returns'];
@@ -101,23 +109,24 @@ function tell(story: Return, situation: Situation, found: Found): Telling {
 
   const rejoined = nodes.every((node) => node.rejoined) ? latest(nodes.map((node) => node.rejoined)) : null;
   const isBooting =
-    !situation.isWatched && (now < action.at + BOOT || nodes.some(({ machine }) => machine.daemon === 'starting'));
+    !situation.isWatched && (now < action.at + BOOT_TIME || nodes.some(({ machine }) => machine.daemon === 'starting'));
   const isCurrent = election && isLatestElection(won, situation);
-  const elected = (): Moving | null =>
+  const elected = (): InProgress | null =>
     isCurrent
-      ? (voting(election, situation) ?? (won ? takingOver(won, situation) : leaderless(story, election, situation)))
+      ? (votingStep(election, situation) ??
+        (won ? takeoverStep(won, situation) : leaderlessStep(story, election, situation)))
       : null;
-  const arriving = (): Moving | null =>
+  const arriving = (): InProgress | null =>
     now - action.at < REJOINS_WITHIN
-      ? { ...returning(story, situation), step: isElecting ? 'rejoins' : (steps[0] ?? 'returns') }
+      ? { ...returningStep(story, situation), step: isElecting ? 'rejoins' : (steps[0] ?? 'returns') }
       : null;
-  const reading =
-    (isBooting && !unseated ? { ...returning(story, situation), step: steps[0] ?? 'returns' } : null) ??
+  const status =
+    (isBooting && !unseated ? { ...returningStep(story, situation), step: steps[0] ?? 'returns' } : null) ??
     elected() ??
     (!situation.hasLeader
       ? null
       : rejoined
-        ? settling(story, rejoined, steps, hasTasks, situation, found)
+        ? statusAfterRejoin(story, rejoined, steps, hasTasks, situation, found)
         : arriving());
   const findings = nodes.flatMap(({ machine }) =>
     found.about(machine.nodeId).filter(({ code }) => code === 'node-rejoining' || code === 'node-idle'),
@@ -125,11 +134,14 @@ function tell(story: Return, situation: Situation, found: Found): Telling {
   const actions = nodes.map(
     ({ machine, isHealed }): StoryAction => ({ kind: isHealed ? 'heal' : 'return', name: machine.name }),
   );
-  const lastsUntil = rejoined ? rejoined.at + EXPLANATION : action.at + REJOINS_WITHIN;
-  return { trigger, action, actions, steps, findings, ...(reading ?? { lastsUntil }) };
+  const lastsUntil = rejoined ? rejoined.at + EXPLANATION_SPAN : action.at + REJOINS_WITHIN;
+  return { trigger, action, actions, steps, findings, ...(status ?? { lastsUntil }) };
 }
 
-function returning({ nodes, action }: Return, { reach, history, snapshot }: Situation): Omit<Moving, 'step'> {
+function returningStep(
+  { nodes, action }: NodeReturn,
+  { reach, history, snapshot }: Situation,
+): Omit<InProgress, 'step'> {
   const names = nodes.map(({ machine }) => machine.name);
   const leaderTerm = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
   // The term of a manager that is no longer a member unseats nobody.
@@ -144,7 +156,9 @@ function returning({ nodes, action }: Return, { reach, history, snapshot }: Situ
   });
   const isReconnected = ({ machine, repaired, isHealed }: ReturnedMachine): boolean =>
     isHealed || repaired === history.nodes.machines.get(machine.name)?.reconnected;
-  const isPartial = pairsOf(snapshot.links).cut.some(({ from, to }) => names.includes(from) || names.includes(to));
+  const isPartial = faultyPairsOf(snapshot.links).cut.some(
+    ({ from, to }) => names.includes(from) || names.includes(to),
+  );
   return {
     cause: action.id,
     phase:
@@ -154,7 +168,7 @@ function returning({ nodes, action }: Return, { reach, history, snapshot }: Situ
     pacing: {
       key: `returning ${action.id}`,
       readMs: ahead ? 5000 : 3000,
-      span: BOOT,
+      span: BOOT_TIME,
       isWait: true,
       change: 'elections',
     },
@@ -162,8 +176,12 @@ function returning({ nodes, action }: Return, { reach, history, snapshot }: Situ
 }
 
 /** Returns the step that waits for an election timeout. If the leader was unseated, the step explains that. */
-function leaderless({ nodes, action, unseated }: Return, election: EventRef, situation: Situation): Moving | null {
-  const wait = waiting(election, unseated ? election.at : action.at + BOOT, situation);
+function leaderlessStep(
+  { nodes, action, unseated }: NodeReturn,
+  election: EventRef,
+  situation: Situation,
+): InProgress | null {
+  const wait = timerStep(election, unseated ? election.at : action.at + BOOT_TIME, situation);
   if (!unseated || wait?.phase.is !== 'timers') return wait;
   const term = unseated.steppedDownTo ?? 0;
   if (situation.history.raft.campaigns.some((one) => one.id > election.id && one.term > term))
@@ -174,56 +192,56 @@ function leaderless({ nodes, action, unseated }: Return, election: EventRef, sit
   return {
     ...wait,
     step: 'unseated',
-    phase: steppedDown(unseated.leader, rival),
+    phase: steppedDownPhase(unseated.leader, rival),
     ...(wait.pacing && { pacing: { ...wait.pacing, readMs: 5000 } }),
   };
 }
 
-function settling(
-  story: Return,
+function statusAfterRejoin(
+  story: NodeReturn,
   rejoined: EventRef,
   steps: StoryStep[],
   hasTasks: boolean,
   situation: Situation,
-  found: Found,
-): Moving | Ended | null {
+  found: FindingSet,
+): InProgress | Ended | null {
   const { nodes, action, unseated, election, won } = story;
   const { now, reach } = situation;
   const returned = nodes.map((node) => returnedNode(node, situation));
-  const shownFrom = Math.max(rejoined.at, won ? won.at + REGISTRATION : 0);
-  const toldAt = shownFrom + EXPLANATION;
+  const shownFrom = Math.max(rejoined.at, won ? won.at + REGISTRATION_TIME : 0);
+  const recapAt = shownFrom + EXPLANATION_SPAN;
   const node = returned.at(-1);
   // A new leader has not heard from it yet.
-  if (now < toldAt && nodes.at(-1)?.node?.state === 'unknown') return null;
-  if (node && now < toldAt)
+  if (now < recapAt && nodes.at(-1)?.node?.state === 'unknown') return null;
+  if (node && now < recapAt)
     return {
       step: 'rejoins',
       cause: action.id,
       phase: { is: 'rejoined', node },
-      pacing: timed(`rejoined ${action.id}`, shownFrom, toldAt, 4000),
+      pacing: timedPacing(`rejoined ${action.id}`, shownFrom, recapAt, 4000),
     };
 
-  const { starting, obstacle } = recoveryOf(story, toldAt, situation, found);
+  const { starting, obstacle } = recoveryOf(story, recapAt, situation, found);
   const [first] = starting;
-  if (first && now - rejoined.at < EXPLANATION + RECOVERS_WITHIN)
+  if (first && now - rejoined.at < EXPLANATION_SPAN + RECOVERS_WITHIN)
     return {
       step: steps.at(-1) ?? 'rejoins',
       cause: first.lastEvent,
-      since: toldAt,
+      since: recapAt,
       phase: {
         is: 'recovering',
-        ...namesOf(starting),
+        ...taskNameFields(starting),
         ...(isDelayed(starting) && { isHeld: true }),
-        ...(starting.some(situation.awaitsDelay) && { isDelayed: true }),
+        ...(starting.some(situation.awaitsRestartDelay) && { isDelayed: true }),
       },
-      pacing: scheduling(`recovering ${action.id}`, 3000, 1, true),
+      pacing: schedulingPacing(`recovering ${action.id}`, 3000, 1, true),
     };
   const isLeader = won && election && !won.ended && won.leader === reach.leader;
   return {
     ended: rejoined,
-    toldAt,
+    toldAt: recapAt,
     outcome: {
-      ...NODES_UNCHANGED,
+      ...EMPTY_NODES_OUTCOME,
       election: isLeader ? electionOf(won, election, situation) : null,
       unseated: isLeader && unseated ? unseated.leader : null,
       problem: problemOf(obstacle),
@@ -239,25 +257,25 @@ function settling(
  * that failed by itself have their own stories.
  */
 function recoveryOf(
-  { nodes, action }: Return,
+  { nodes, action }: NodeReturn,
   until: Micros,
   situation: Situation,
-  found: Found,
-): { starting: TaskView[]; obstacle: Entry | undefined } {
+  found: FindingSet,
+): { starting: TaskView[]; obstacle: FindingEntry | undefined } {
   const ids = nodes.map(({ machine }) => machine.nodeId ?? '');
   const halted = latest(nodes.map(({ machine }) => situation.history.nodes.machines.get(machine.name)?.halted));
   const lost = halted ? replacementOf(ids, halted, latest([action, halted]), situation, found) : null;
   const arriving = ids
     .flatMap((id) => situation.tasks.on(id))
     .filter((task) => isWanted(task) && task.state !== 'running');
-  const isOwn = (task: TaskView): boolean => {
-    const record = situation.recordOf(task);
+  const startsForReturn = (task: TaskView): boolean => {
+    const record = situation.taskRecordOf(task);
     if (task.serviceId && !situation.serviceWithId(task.serviceId)) return false;
     if (repeatedFailureOf(task.serviceId, found) || found.get(task.serviceId, 'update-running')) return false;
     if (record?.unfit && found.get(task.serviceId, 'unschedulable')) return false;
     return !record || ((record.created?.at ?? 0) <= until && !record.failure && !predecessorOf(record)?.failure);
   };
-  const starting = [...new Set(sorted(lost?.pending ?? [], lost?.starting ?? [], arriving))].filter(isOwn);
+  const starting = [...new Set(sortTasks(lost?.pending ?? [], lost?.starting ?? [], arriving))].filter(startsForReturn);
   return { starting, obstacle: lost?.obstacle };
 }
 

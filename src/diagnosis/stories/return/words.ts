@@ -2,24 +2,28 @@
 import { t } from '@lingui/core/macro';
 import type { ReturnedNode } from '../../../protocol/story.ts';
 import { isIntroduced } from '../../words/introduced-terms.ts';
-import { type CaptionText, listOf, say } from '../../words/wording.ts';
+import { type CaptionText, captionLines, shortList } from '../../words/wording.ts';
 import { interruptedText } from '../leader/words.ts';
-import { type Outcome, type PhaseWords, startText, taskList } from '../shared-words.ts';
+import { type Outcome, type PhaseTextBuilders, startText, taskList } from '../shared-words.ts';
 
-const recordText = (): string =>
+const keepsLogText = (): string =>
   isIntroduced('log')
     ? t`It still has its Raft log, a manager’s record of the swarm.`
     : t`It still has its copy of the swarm's state.`;
 
 export const returnPhases = {
   returning: (phase) => {
-    const nodes = listOf(phase.nodes);
-    if (phase.nodes.length > 1) return say(t`${nodes} are back.`, t`They contact the managers to rejoin the swarm.`);
-    return say(t`${nodes} is back.`, phase.isManager ? recordText() : t`It contacts a manager to rejoin the swarm.`);
+    const nodes = shortList(phase.nodes);
+    if (phase.nodes.length > 1)
+      return captionLines(t`${nodes} are back.`, t`They contact the managers to rejoin the swarm.`);
+    return captionLines(
+      t`${nodes} is back.`,
+      phase.isManager ? keepsLogText() : t`It contacts a manager to rejoin the swarm.`,
+    );
   },
   healed: ({ ahead, isPartial, ...phase }) => {
-    const [nodes, node] = [listOf(phase.nodes), ahead?.node];
-    return say(
+    const [nodes, node] = [shortList(phase.nodes), ahead?.node];
+    return captionLines(
       isPartial ? t`Some links to ${nodes} are restored.` : t`The links to ${nodes} are restored.`,
       node
         ? t`Out of contact, ${node} kept starting elections, which may now unseat the leader.`
@@ -27,31 +31,35 @@ export const returnPhases = {
     );
   },
   rejoined: ({ node }) =>
-    say(
+    captionLines(
       rejoinedText(node),
       node.role === 'follower'
         ? t`The leader sends it any changes that it has missed.`
-        : closedText(node) || t`It is Ready and can take new tasks.`,
+        : noNewTasksText(node) || t`It is Ready and can take new tasks.`,
     ),
   recovering: ({ isHeld, isDelayed, ...phase }) => {
     const tasks = taskList(phase);
-    if (!isHeld) return say(t`The swarm starts its missing tasks.`, t`Starting: ${tasks}.`);
-    return say(t`The swarm waits to start ${tasks}.`, isDelayed ? startText(true) : '');
+    if (!isHeld) return captionLines(t`The swarm starts its missing tasks.`, t`Starting: ${tasks}.`);
+    return captionLines(t`The swarm waits to start ${tasks}.`, isDelayed ? startText(true) : '');
   },
-} satisfies Partial<PhaseWords>;
+} satisfies Partial<PhaseTextBuilders>;
 
 export function returnRecap({ returned, election, unseated, interrupted, hasNoTasks }: Outcome<'nodes'>): CaptionText {
   const only = returned.length === 1 ? returned[0] : undefined;
-  const nodes = listOf(returned.map(({ name }) => name));
+  const nodes = shortList(returned.map(({ name }) => name));
   const lead = only ? rejoinedText(only) : t`${nodes} have rejoined the swarm.`;
   const leader = election?.leader;
-  if (interrupted) return say(lead, interruptedText(interrupted));
-  const outside = listOf(returned.filter(({ isOutsideRaft }) => isOutsideRaft).map(({ name }) => name));
-  if (!only && outside) return say(lead, t`The managers’ Raft group works without ${outside}.`);
-  if (leader && unseated) return say(lead, t`The return made ${unseated} step down, and ${leader} won the election.`);
-  if (leader && leader !== only?.name) return say(lead, t`${leader} was elected leader.`);
-  if (hasNoTasks) return say(lead);
-  return say(lead, (only && closedText(only)) || t`Nothing is rebalanced: running tasks stay where they are.`);
+  if (interrupted) return captionLines(lead, interruptedText(interrupted));
+  const outside = shortList(returned.filter(({ isOutsideRaft }) => isOutsideRaft).map(({ name }) => name));
+  if (!only && outside) return captionLines(lead, t`The managers’ Raft group works without ${outside}.`);
+  if (leader && unseated)
+    return captionLines(lead, t`The return made ${unseated} step down, and ${leader} won the election.`);
+  if (leader && leader !== only?.name) return captionLines(lead, t`${leader} was elected leader.`);
+  if (hasNoTasks) return captionLines(lead);
+  return captionLines(
+    lead,
+    (only && noNewTasksText(only)) || t`Nothing is rebalanced: running tasks stay where they are.`,
+  );
 }
 
 function rejoinedText({ name: node, role, isOutsideRaft }: ReturnedNode): string {
@@ -61,7 +69,7 @@ function rejoinedText({ name: node, role, isOutsideRaft }: ReturnedNode): string
 }
 
 /** Returns an empty string if the node can take new tasks. */
-function closedText({ availability, hasFullDisk }: ReturnedNode): string {
+function noNewTasksText({ availability, hasFullDisk }: ReturnedNode): string {
   if (availability === 'drain') return t`It is Ready, but gets no tasks while it is drained.`;
   if (availability === 'pause') return t`It is Ready, but gets no new tasks while it is paused.`;
   return hasFullDisk ? t`Its disk is full, so no new task can start there.` : '';

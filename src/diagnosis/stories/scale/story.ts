@@ -6,37 +6,37 @@
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { ServiceChange, StoryAction, StoryStep } from '../../../protocol/story.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { ONE_COMMAND } from '../../facts/history/change-history.ts';
+import { SAME_COMMAND_WITHIN } from '../../facts/history/change-history.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { ServiceRecord } from '../../facts/history/service-history.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob, SETTLES_WITHIN } from '../../facts/situation/slot-failures.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
-import type { Entry, Found } from '../../findings/rule.ts';
-import { healthWait } from '../health-wait.ts';
-import { hasTrouble, isStalled, recentServices } from '../recent-changes.ts';
+import type { FindingEntry, FindingSet } from '../../findings/rule.ts';
+import {
+  canStartStory,
+  type DetectedStory,
+  type Dormant,
+  type Ended,
+  groupIntoBursts,
+  type InProgress,
+  type StoryDetector,
+  schedulingPacing,
+} from '../detected-story.ts';
+import { healthCheckStep } from '../health-wait.ts';
+import { hasTaskProblem, isStalled, recentServices } from '../recent-changes.ts';
 import {
   filledAt,
   NOTHING_REPLACED,
-  namesOf,
-  placedOf,
+  placementFields,
   problemOf,
   reachedAt,
   type SlotProgress,
   slotProgress,
-  sorted,
+  sortTasks,
+  taskNameFields,
 } from '../slot-progress.ts';
-import {
-  type Ended,
-  inBursts,
-  isTold,
-  type Moving,
-  type Silent,
-  scheduling,
-  type Teller,
-  type Telling,
-} from '../telling.ts';
 
 /** How long the orchestrator is given to react to a change that may leave it nothing to do. */
 const RECONCILED_WITHIN = SECOND;
@@ -53,27 +53,32 @@ interface Scaling {
   row: ServiceView | undefined;
 }
 
-export const scaleStories: Teller = (situation, found) => {
+export const scaleStories: StoryDetector = (situation, found) => {
   const scalings = recentServices(situation).flatMap((record): Scaling | [] => {
     const { scaled: change, specChanged, update } = record;
     const row = situation.serviceWithId(record.id);
     // An update that came with it or after it has its own story.
-    if (!change || !isTold(change, situation) || (row && isJob(row)) || !isAfter(change, latest([specChanged, update])))
+    if (
+      !change ||
+      !canStartStory(change, situation) ||
+      (row && isJob(row)) ||
+      !isAfter(change, latest([specChanged, update]))
+    )
       return [];
     return { record, change, row };
   });
   // A stack deploys its services one after the other.
-  const created = inBursts(
+  const created = groupIntoBursts(
     scalings.filter(({ change }) => change.from === null),
     ({ change }) => change,
     SECOND,
   );
-  const scaled = inBursts(
+  const scaled = groupIntoBursts(
     scalings.filter(({ change }) => change.from !== null),
     ({ change }) => change,
-    ONE_COMMAND,
+    SAME_COMMAND_WITHIN,
   );
-  return [...created, ...scaled].map((group) => tell(group, situation, found));
+  return [...created, ...scaled].map((group) => scaleStory(group, situation, found));
 };
 
 const isShrinking = ({ from, to }: ServiceChange): boolean => from !== null && to !== null && to < from;
@@ -95,10 +100,10 @@ interface Rollout extends SlotProgress {
   isForgotten: boolean;
 }
 
-function tell(group: [Scaling, ...Scaling[]], situation: Situation, found: Found): Telling {
+function scaleStory(group: [Scaling, ...Scaling[]], situation: Situation, found: FindingSet): DetectedStory {
   const rollout = rolloutOf(group, situation, found);
   const { trigger, action, shrinks, services, added } = rollout;
-  const reading = read(rollout, situation, found) ?? { lastsUntil: filledAt(added, NOTHING_REPLACED, action) };
+  const status = statusOf(rollout, situation, found) ?? { lastsUntil: filledAt(added, NOTHING_REPLACED, action) };
   const actions = services.map(({ name, from }): StoryAction => ({ kind: from === null ? 'deploy' : 'scale', name }));
   const findings = group.flatMap(({ record }) => found.get(record.id, 'tasks-missing', 'scaled-to-zero'));
   return {
@@ -106,21 +111,23 @@ function tell(group: [Scaling, ...Scaling[]], situation: Situation, found: Found
     action,
     actions,
     isResumed: rollout.wasStuck,
-    steps: stepsOf(reading, shrinks),
+    steps: stepsOf(status, shrinks),
     findings,
-    ...reading,
+    ...status,
   };
 }
 
-function read(rollout: Rollout, situation: Situation, found: Found): Moving | Ended | null {
+function statusOf(rollout: Rollout, situation: Situation, found: FindingSet): InProgress | Ended | null {
   if (!situation.hasLeader) return null;
-  const reading =
-    starting(rollout, situation, found) ?? stopping(rollout, situation, found) ?? settling(rollout, situation, found);
-  const isMoving = reading && 'phase' in reading;
-  return isMoving && rollout.group.every(({ record }) => isStalled(record, situation)) ? null : reading;
+  const status =
+    starting(rollout, situation, found) ??
+    stoppingStep(rollout, situation, found) ??
+    idleStatus(rollout, situation, found);
+  const isMoving = status && 'phase' in status;
+  return isMoving && rollout.group.every(({ record }) => isStalled(record, situation)) ? null : status;
 }
 
-function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: Found): Rollout {
+function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: FindingSet): Rollout {
   const trigger = group[0].change;
   const changed = group.map(({ record, change }) => slotsChangedSince(change, record));
   const added = changed.flatMap((slots) => slots.added);
@@ -138,7 +145,7 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
     first.slot.slice(first.slot.indexOf(first)).some(({ failure }) => failure);
   // A slot whose tasks keep failing soon forgets its first one.
   const keepsFailing = group.some(({ record, change }) =>
-    [...record.troubled].some((slot) => slot.every(({ created }) => isAfter(created, change))),
+    [...record.failedSlots].some((slot) => slot.every(({ created }) => isAfter(created, change))),
   );
   const isLost = ({ nodeId, stopped }: TaskRecord): boolean =>
     stopped?.isRemoved === false && found.get(nodeId, 'node-down') !== undefined;
@@ -160,20 +167,20 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
 }
 
 /** A service without tasks to start, such as a global one that no node suits, is done once it is stored. */
-function stepsOf(reading: Moving | Ended | Silent, shrinks: boolean): StoryStep[] {
+function stepsOf(status: InProgress | Ended | Dormant, shrinks: boolean): StoryStep[] {
   if (shrinks) return ['stored', 'stopped'];
-  const outcome = 'ended' in reading && !reading.stuck ? reading.outcome : null;
+  const outcome = 'ended' in status && !status.stuck ? status.outcome : null;
   return outcome?.is === 'service' && outcome.started === 0
     ? ['stored']
     : ['stored', 'created', 'scheduled', 'started'];
 }
 
-function starting(rollout: Rollout, situation: Situation, found: Found): Moving | null {
+function starting(rollout: Rollout, situation: Situation, found: FindingSet): InProgress | null {
   const { group, trigger, pending, starting, started, isHandedOver } = rollout;
   if (isHandedOver) return null;
-  const [unplaced] = sorted(pending);
-  const createdAt = (task: TaskView): number => situation.recordOf(task)?.created?.at ?? 0;
-  const isFellow = (task: TaskView): boolean => createdAt(task) >= createdAt(unplaced ?? task) - SECOND;
+  const [unplaced] = sortTasks(pending);
+  const createdAt = (task: TaskView): number => situation.taskRecordOf(task)?.created?.at ?? 0;
+  const isSameBatch = (task: TaskView): boolean => createdAt(task) >= createdAt(unplaced ?? task) - SECOND;
   const staysNew = (task: TaskView): boolean =>
     task.state === 'new' && situation.now - createdAt(task) > ALLOCATED_WITHIN;
   if (unplaced)
@@ -183,38 +190,42 @@ function starting(rollout: Rollout, situation: Situation, found: Found): Moving 
       since: reachedAt('created', pending, situation),
       phase: {
         is: 'created',
-        ...namesOf(sorted(pending, [...starting, ...started].filter(isFellow))),
+        ...taskNameFields(sortTasks(pending, [...starting, ...started].filter(isSameBatch))),
         ...(pending.some(staysNew) && { staysNew: true }),
       },
-      pacing: scheduling(`created ${trigger.id}`, 2400, 0.05),
+      pacing: schedulingPacing(`created ${trigger.id}`, 2400, 0.05),
     };
-  const [placed] = sorted(starting);
+  const [placed] = sortTasks(starting);
   if (!placed || group.some(({ record }) => found.get(record.id, 'unhealthy'))) return null;
-  const checking = healthWait(starting, 'started', trigger.id, situation);
+  const checking = healthCheckStep(starting, 'started', trigger.id, situation);
   // A health check can take minutes, during which a task that is stuck matters more.
   if (checking) return rollout.obstacle ? null : checking;
   return {
     step: 'scheduled',
     cause: placed.lastEvent,
     since: reachedAt('assigned', starting, situation),
-    phase: { is: 'scheduled', ...placedOf(rollout) },
-    pacing: scheduling(`scheduled ${trigger.id}`, 2800, 0.45, true),
+    phase: { is: 'scheduled', ...placementFields(rollout) },
+    pacing: schedulingPacing(`scheduled ${trigger.id}`, 2800, 0.45, true),
   };
 }
 
-function stopping({ trigger, removed, shrinks }: Rollout, situation: Situation, found: Found): Moving | null {
-  const tasks = sorted(removed.flatMap((record) => stoppingTask(record, situation, found) ?? []));
+function stoppingStep(
+  { trigger, removed, shrinks }: Rollout,
+  situation: Situation,
+  found: FindingSet,
+): InProgress | null {
+  const tasks = sortTasks(removed.flatMap((record) => stoppingTask(record, situation, found) ?? []));
   if (tasks.length === 0) return null;
   return {
     step: shrinks ? 'stopped' : 'started',
     cause: trigger.id,
     phase: { is: 'stopping', tasks: tasks.map(nameOf), total: removed.length },
-    pacing: scheduling(`stopping ${trigger.id}`, 3000, 3, true),
+    pacing: schedulingPacing(`stopping ${trigger.id}`, 3000, 3, true),
   };
 }
 
 /** Returns the status while no task starts or stops: the orchestrator has yet to react, or the story is over. */
-function settling(rollout: Rollout, situation: Situation, found: Found): Moving | Ended | null {
+function idleStatus(rollout: Rollout, situation: Situation, found: FindingSet): InProgress | Ended | null {
   const { group, services, trigger, action, added, removed, isAwaited, isHandedOver } = rollout;
   const age = situation.now - action.at;
   const isStored = group.every(({ row, change }) => row && (change.to === null || row.desired === change.to));
@@ -222,13 +233,13 @@ function settling(rollout: Rollout, situation: Situation, found: Found): Moving 
     return age < STORED_WITHIN ? { step: 'stored', cause: trigger.id, phase: { is: 'storing', services } } : null;
   const isUntouched = added.length + removed.length === 0;
   const isReconciling = (isAwaited && !isHandedOver && age < STORED_WITHIN) || (isUntouched && age < RECONCILED_WITHIN);
-  if (!isReconciling) return ending(rollout, situation, found);
+  if (!isReconciling) return finalStatus(rollout, situation, found);
   // Slow motion begins only after the commit, so that the command's answer is not held up.
-  const pacing = scheduling(`stored ${trigger.id}`, 2400, 0.002);
+  const pacing = schedulingPacing(`stored ${trigger.id}`, 2400, 0.002);
   return { step: 'stored', cause: trigger.id, phase: { is: 'stored', services }, pacing };
 }
 
-function ending(rollout: Rollout, situation: Situation, found: Found): Moving | Ended | null {
+function finalStatus(rollout: Rollout, situation: Situation, found: FindingSet): InProgress | Ended | null {
   const { group, services, trigger, action, removed, pending, starting, started, lastStart, obstacle } = rollout;
   const outcome = {
     is: 'service',
@@ -236,14 +247,14 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
     started: started.length,
     nodes: new Set(started.map(({ nodeId }) => nodeId)).size,
     problem: problemOf(obstacle),
-    ...fileBehind(rollout, situation),
+    ...causingStackFile(rollout, situation),
   } as const;
   if (obstacle) {
     const at = rollout.shrinks ? 'stopped' : stepBlockedBy(obstacle);
     return { ended: latest([action, obstacle.since]) ?? action, stuck: { at, finding: obstacle }, outcome };
   }
   const isUnfinished = rollout.isAwaited || rollout.isInterrupted || pending.length + starting.length > 0;
-  if (isUnfinished || rollout.isForgotten || group.some(({ record }) => hasTrouble(record.id, found))) return null;
+  if (isUnfinished || rollout.isForgotten || group.some(({ record }) => hasTaskProblem(record.id, found))) return null;
   // The task of a global service on a node that has been Down or drained since belongs to the story of its return.
   const isLate = (task: TaskView): boolean => {
     const { down, activated } = situation.history.nodes.nodes.get(task.nodeId ?? '') ?? {};
@@ -253,28 +264,29 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
   const ended = latest([action, lastStart, ...removed.map((record) => endOf(record, situation))]) ?? action;
   if (!lastStart || services[0]?.from !== null) return { ended, outcome };
   // A new service may run a program that exits at once.
-  const toldAt = lastStart.at + SETTLES_WITHIN;
-  if (situation.now >= toldAt) return { ended, outcome, toldAt };
+  const recapAt = lastStart.at + SETTLES_WITHIN;
+  if (situation.now >= recapAt) return { ended, outcome, toldAt: recapAt };
   const isYoung = (task: TaskView): boolean =>
-    (situation.recordOf(task)?.running?.at ?? 0) > lastStart.at - SETTLES_WITHIN;
+    (situation.taskRecordOf(task)?.running?.at ?? 0) > lastStart.at - SETTLES_WITHIN;
   return {
     step: 'started',
     cause: lastStart.id,
     since: lastStart.at,
-    phase: { is: 'verifying', ...namesOf(sorted(started.filter(isYoung))) },
-    pacing: { ...scheduling(`verifying ${trigger.id}`, 2200, 3), until: toldAt },
+    phase: { is: 'verifying', ...taskNameFields(sortTasks(started.filter(isYoung))) },
+    pacing: { ...schedulingPacing(`verifying ${trigger.id}`, 2200, 3), until: recapAt },
   };
 }
 
 /** Returns the stack file, if its deployment has made this change of replicas. */
-function fileBehind({ services: [change], action }: Rollout, { snapshot }: Situation): { file?: string } {
+function causingStackFile({ services: [change], action }: Rollout, { snapshot }: Situation): { file?: string } {
   const { stack, services = [], paths = [], after = 0 } = snapshot.commands?.file ?? {};
   const entry = services.find(({ name }) => `${stack}_${name}` === change?.name);
-  const isOwn = entry && after >= action.id && entry.before === change?.from && (entry.replicas ?? 1) === change?.to;
-  return isOwn ? { file: paths.join(', ') } : {};
+  const isFromChange =
+    entry && after >= action.id && entry.before === change?.from && (entry.replicas ?? 1) === change?.to;
+  return isFromChange ? { file: paths.join(', ') } : {};
 }
 
-function stepBlockedBy(obstacle: Entry): StoryStep {
+function stepBlockedBy(obstacle: FindingEntry): StoryStep {
   if (obstacle.code === 'unallocated') return obstacle.figures.isOfNode ? 'started' : 'created';
   return obstacle.traits.failure === 'waiting' ? 'scheduled' : 'started';
 }
@@ -289,7 +301,11 @@ function endOf({ node, stopped, ended }: TaskRecord, { history }: Situation): Ev
 }
 
 /** Returns the task if it is still stopping. One on an absent node never reports its end, so it is not awaited. */
-function stoppingTask({ id, ended, nodeId }: TaskRecord, situation: Situation, found: Found): TaskView | undefined {
+function stoppingTask(
+  { id, ended, nodeId }: TaskRecord,
+  situation: Situation,
+  found: FindingSet,
+): TaskView | undefined {
   const task = situation.tasks.get(id);
   return !task || isWanted(task) || ended || nodeId === null || found.absenceOf(nodeId) ? undefined : task;
 }
@@ -316,12 +332,12 @@ function slotsChangedSince(change: EventRef & ServiceChange, { slots }: ServiceR
     }
     changed.kept++;
     // A global service also gets a task whenever a node arrives, long after its creation.
-    const isOwn = ({ opensSlot, created }: TaskRecord): boolean =>
+    const isFromChange = ({ opensSlot, created }: TaskRecord): boolean =>
       opensSlot &&
       created !== null &&
       created.id > change.id &&
       (change.to !== null || created.at - change.at < STORED_WITHIN);
-    const opener = change.from === null && change.to !== null ? slot[0] : slot.findLast(isOwn);
+    const opener = change.from === null && change.to !== null ? slot[0] : slot.findLast(isFromChange);
     if (opener) changed.added.push(opener);
   }
   return changed;

@@ -2,16 +2,16 @@
 import { plural, t } from '@lingui/core/macro';
 import type { ServiceChange } from '../../../protocol/story.ts';
 import { isIntroduced } from '../../words/introduced-terms.ts';
-import { type CaptionText, listOf, say } from '../../words/wording.ts';
+import { type CaptionText, captionLines, shortList } from '../../words/wording.ts';
 import { placementText } from '../placement-words.ts';
-import { type Outcome, type PhaseWords, taskList } from '../shared-words.ts';
+import { type Outcome, type PhaseTextBuilders, taskList } from '../shared-words.ts';
 
 export const scalePhases = {
-  storing: ({ services }) => say(t`The leader stores the desired state.`, desiredText(services)),
-  stored: ({ services }) => say(t`The desired state is stored.`, desiredText(services)),
+  storing: ({ services }) => captionLines(t`The leader stores the desired state.`, desiredText(services)),
+  stored: ({ services }) => captionLines(t`The desired state is stored.`, desiredText(services)),
   created: (phase) => {
     const tasks = taskList(phase);
-    return say(
+    return captionLines(
       isIntroduced('orchestrator') ? t`The orchestrator creates ${tasks}.` : t`The leader creates ${tasks}.`,
       phase.staysNew ? t`A task is New until its networking is set up.` : t`The scheduler picks a node for each task.`,
     );
@@ -20,25 +20,28 @@ export const scalePhases = {
   checking: (phase) => {
     const tasks = taskList(phase);
     return phase.hasPassed
-      ? say(t`A health check of ${tasks} has passed.`, t`The leader has yet to learn of it.`)
-      : say(t`Swarm waits for a health check of ${tasks} to pass.`, t`Only then does a task count as Running.`);
+      ? captionLines(t`A health check of ${tasks} has passed.`, t`The leader has yet to learn of it.`)
+      : captionLines(
+          t`Swarm waits for a health check of ${tasks} to pass.`,
+          t`Only then does a task count as Running.`,
+        );
   },
   verifying: (phase) => {
     const tasks = taskList(phase, true);
-    return say(
+    return captionLines(
       plural(phase.tasks.length, { one: `${tasks} has started.`, other: `${tasks} have started.` }),
       t`The next seconds show whether the program stays up.`,
     );
   },
   stopping: ({ total }) =>
-    say(
+    captionLines(
       plural(total, { one: 'The orchestrator removes # task.', other: 'The orchestrator removes # tasks.' }),
       t`That brings the service down to its desired count.`,
     ),
-} satisfies Partial<PhaseWords>;
+} satisfies Partial<PhaseTextBuilders>;
 
 function desiredText(changes: readonly ServiceChange[]): string {
-  const services = listOf(changes.map(({ name }) => name));
+  const services = shortList(changes.map(({ name }) => name));
   const to = changes[0]?.to ?? null;
   if (changes.length > 1) return t`It describes ${services}.`;
   if (to === null) return t`${services} should have a task on every eligible node.`;
@@ -49,7 +52,7 @@ function desiredText(changes: readonly ServiceChange[]): string {
 const LONGEST_LIST = 60;
 
 export function scaleRecap({ services: changes, started, file }: Outcome<'service'>): CaptionText {
-  const [names, count] = [listOf(changes.map(({ name }) => name)), changes.length];
+  const [names, count] = [shortList(changes.map(({ name }) => name)), changes.length];
   const services = count > 1 && names.length > LONGEST_LIST ? t`${count} services` : names;
   const [{ from, to } = { from: null, to: null }] = changes;
   const isScaled = changes.length === 1 && from !== null && to !== null;
@@ -62,8 +65,12 @@ export function scaleRecap({ services: changes, started, file }: Outcome<'servic
       ? t`${services} were scaled.`
       : plural(changes.length, { one: `${services} was deployed.`, other: `${services} were deployed.` });
   if (file !== undefined)
-    return say(lead, t`The count in the stack file replaces any other, even one that was set by hand.`);
-  if (started > 0) return say(lead, plural(started, { one: 'One new task started.', other: '# new tasks started.' }));
-  if (isScaled && to === 0) return say(lead, t`The service still exists, but wants no tasks.`);
-  return say(lead, isScaled && to < from ? t`Scaling down restarts no other task.` : t`No task had to be started.`);
+    return captionLines(lead, t`The count in the stack file replaces any other, even one that was set by hand.`);
+  if (started > 0)
+    return captionLines(lead, plural(started, { one: 'One new task started.', other: '# new tasks started.' }));
+  if (isScaled && to === 0) return captionLines(lead, t`The service still exists, but wants no tasks.`);
+  return captionLines(
+    lead,
+    isScaled && to < from ? t`Scaling down restarts no other task.` : t`No task had to be started.`,
+  );
 }

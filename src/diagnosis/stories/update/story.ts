@@ -8,40 +8,52 @@ import { imageChange } from '../../../protocol/image-change.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
-import { quietEndIn, type ServiceRecord, type Update } from '../../facts/history/service-history.ts';
+import { type ServiceRecord, type ServiceUpdate, updateFailureEnd } from '../../facts/history/service-history.ts';
 import { predecessorOf, type TaskRecord } from '../../facts/history/task-record.ts';
 import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
-import type { Entry, Found } from '../../findings/rule.ts';
-import { hasTrouble, isStalled, recentServices, SEEN_WITHIN, UPDATES_WITHIN } from '../recent-changes.ts';
-import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, namesOf, slotProgress, sorted } from '../slot-progress.ts';
+import type { FindingEntry, FindingSet } from '../../findings/rule.ts';
 import {
+  canStartStory,
+  type DetectedStory,
+  type Dormant,
   type Ended,
-  isTold,
-  type Moving,
-  PATIENCE,
-  type Silent,
-  scheduling,
-  type Teller,
-  type Telling,
-} from '../telling.ts';
+  type InProgress,
+  STALLED_AFTER,
+  type StoryDetector,
+  schedulingPacing,
+} from '../detected-story.ts';
+import { hasTaskProblem, isStalled, recentServices, SEEN_WITHIN, UPDATES_WITHIN } from '../recent-changes.ts';
+import {
+  hasAwaitedItsNode,
+  isKnownOutage,
+  NOTHING_REPLACED,
+  slotProgress,
+  sortTasks,
+  taskNameFields,
+} from '../slot-progress.ts';
 
 /** In a crowded cluster a new task waits for a while and then gets a node, so only a longer wait blocks an update. */
 const BLOCKED_AFTER = 20 * SECOND;
 /** A longer pause between two slots is the update delay. */
 const DELAY_FROM = 2 * SECOND;
 
-export const updateStories: Teller = (situation, found) =>
+export const updateStories: StoryDetector = (situation, found) =>
   recentServices(situation).flatMap((record) => {
     const row = situation.serviceWithId(record.id);
     return (row && !isJob(row) && updateStory(row, record, situation, found)) || [];
   });
 
-function updateStory(row: ServiceView, record: ServiceRecord, situation: Situation, found: Found): Telling | null {
+function updateStory(
+  row: ServiceView,
+  record: ServiceRecord,
+  situation: Situation,
+  found: FindingSet,
+): DetectedStory | null {
   const { update } = record;
-  if (!update || !isTold(update, situation)) return null;
+  if (!update || !canStartStory(update, situation)) return null;
   const { state, isManualRollback } = update;
   // The history is ahead of the store until a change is committed. A new spec clears the status before its update
   // begins.
@@ -51,9 +63,10 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
     : state.startsWith('rollback')
       ? 'rolled-back'
       : 'completed';
-  const told = situation.hasLeader && !isAhead ? read(row, record, update, situation, found) : null;
-  const reading = !told || ('phase' in told && isStalled(record, situation)) ? silence(row, record, update) : told;
-  const outcome = 'ended' in reading && !reading.stuck ? reading.outcome : null;
+  const shown = situation.hasLeader && !isAhead ? statusOf(row, record, update, situation, found) : null;
+  const status =
+    !shown || ('phase' in shown && isStalled(record, situation)) ? dormantStatus(row, record, update) : shown;
+  const outcome = 'ended' in status && !status.stuck ? status.outcome : null;
   const isIdle = isManualRollback && outcome?.is === 'update' && outcome.done === (outcome.added ?? 0);
   const first = isManualRollback ? 'rollback-starts' : 'update-starts';
   const steps: StoryStep[] = isIdle ? [first, last] : [first, 'slots', last];
@@ -65,15 +78,19 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
     isResumed: wasHeldUp(record, update, situation),
     steps,
     findings,
-    ...reading,
+    ...status,
   };
 }
 
 /** Returns the status of an update that has no step to show. It lasts for as long as the store says it is running. */
-function silence({ updateStatus }: ServiceView, { lastEvent }: ServiceRecord, { state, stateSet }: Update): Silent {
+function dormantStatus(
+  { updateStatus }: ServiceView,
+  { lastEvent }: ServiceRecord,
+  { state, stateSet }: ServiceUpdate,
+): Dormant {
   const isRunning = updateStatus?.state === 'updating' || updateStatus?.state === 'rollback_started';
   const isDone = updateStatus?.state === state && state.endsWith('completed');
-  return { lastsUntil: isRunning ? lastEvent.at + PATIENCE : stateSet.at, isDone };
+  return { lastsUntil: isRunning ? lastEvent.at + STALLED_AFTER : stateSet.at, isDone };
 }
 
 /** Returns when the first task that was created after an event got its node. */
@@ -83,7 +100,7 @@ function firstAssignment({ slots }: ServiceRecord, from: EventRef): Micros {
 }
 
 /** Returns true if the story was blocked, because a new task waited long for a node, or for its node to return. */
-function wasHeldUp({ slots }: ServiceRecord, update: Update, situation: Situation): boolean {
+function wasHeldUp({ slots }: ServiceRecord, update: ServiceUpdate, situation: Situation): boolean {
   const wasBlocked = ({ unfit, running, stopped, ended }: TaskRecord): boolean =>
     unfit !== null && ((running ?? stopped ?? ended)?.at ?? situation.now) - unfit.at >= BLOCKED_AFTER;
   const wasOnFailedNode = (task: TaskRecord): boolean =>
@@ -96,24 +113,24 @@ function wasHeldUp({ slots }: ServiceRecord, update: Update, situation: Situatio
   );
 }
 
-function read(
+function statusOf(
   row: ServiceView,
   record: ServiceRecord,
-  update: Update,
+  update: ServiceUpdate,
   situation: Situation,
-  found: Found,
-): Moving | Ended | null {
+  found: FindingSet,
+): InProgress | Ended | null {
   const { name: service, image } = row;
-  const total = row.mode === 'global' ? nodesOf(row, situation) : row.desired;
+  const total = row.mode === 'global' ? countTargetNodes(row, situation) : row.desired;
   const { state, stateSet, changes, isManualRollback } = update;
   const isRollback = state.startsWith('rollback');
   const from = latest([update, isRollback ? record.specChanged : null]) ?? update;
-  const renewed = [...record.slots.values()].flatMap((slot) =>
+  const newTasks = [...record.slots.values()].flatMap((slot) =>
     slot.slice(-1).filter(({ created }) => isAfter(created, from)),
   );
-  const { pending, starting, started, lastStart } = slotProgress(renewed, NOTHING_REPLACED, situation, found);
+  const { pending, starting, started, lastStart } = slotProgress(newTasks, NOTHING_REPLACED, situation, found);
   const done = Math.min(started.length, total);
-  const isAdded = (task: TaskView): boolean => situation.recordOf(task)?.opensSlot === true;
+  const isAdded = (task: TaskView): boolean => situation.taskRecordOf(task)?.opensSlot === true;
   // Scaling down keeps the added tasks, which are up to date, in place of old ones.
   const hasShrunk = [...record.slots.values()].some(
     (slot) => slot.at(-1)?.stopped?.isRemoved && isAfter(slot.at(-1)?.stopped, update),
@@ -128,10 +145,10 @@ function read(
   };
   const upToDate = (): number => [...record.slots.values()].filter((slot) => slot.some(isUp)).length;
   const error = update.failure?.error ?? '';
-  const end = quietEndIn(update);
+  const end = updateFailureEnd(update);
   const finish = (
     result: Extract<StoryOutcome, { is: 'update' }>['result'],
-    stuck?: { at: StoryStep; finding: Entry },
+    stuck?: { at: StoryStep; finding: FindingEntry },
     why = error,
   ): Ended => ({
     ended: stuck?.at === 'slots' ? (latest([update, stuck.finding.since]) ?? update) : stateSet,
@@ -159,7 +176,7 @@ function read(
     return paused ? finish('paused', { at: 'paused', finding: paused }, paused.figures.error) : null;
   }
   if (state.endsWith('completed'))
-    return hasTrouble(row.id, found) ||
+    return hasTaskProblem(row.id, found) ||
       update.isKept ||
       isAfter(record.specChanged, stateSet) ||
       // With the failure action `continue`, Docker completes an update whose tasks do not run yet.
@@ -167,20 +184,21 @@ function read(
       (done < total && runsOtherImage(row, skipped, situation))
       ? null
       : finish(isRollback ? 'rolled-back' : 'completed');
-  const isUnfit = renewed.some(
+  const isUnfit = newTasks.some(
     ({ id, unfit }) =>
       unfit && situation.now - unfit.at >= BLOCKED_AFTER && situation.tasks.get(id)?.state === 'pending',
   );
   const obstacle = isUnfit ? found.get(row.id, 'unschedulable') : undefined;
   if (obstacle) return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
   const unallocated = found.get(row.id, 'unallocated');
-  if (unallocated && renewed.some(({ id }) => situation.tasks.get(id)?.state === 'new'))
+  if (unallocated && newTasks.some(({ id }) => situation.tasks.get(id)?.state === 'new'))
     return finish('blocked', { at: 'slots', finding: unallocated });
   const running = found.get(row.id, 'update-running');
   if (running?.figures.isIdle) return null;
   // A node that is rejoining answers soon, so the story keeps the caption meanwhile.
   const absence = found.absenceOf(situation.machineNamed(running?.figures.awaits?.node ?? '')?.nodeId);
-  if (running?.figures.awaits && (!absence || (hasFailed(absence) && absence.code !== 'node-rejoining'))) return null;
+  if (running?.figures.awaits && (!absence || (isKnownOutage(absence) && absence.code !== 'node-rejoining')))
+    return null;
   // A change that was not committed has started nothing.
   if (!running && situation.now - stateSet.at > SEEN_WITHIN) return null;
   const wait = starting.some((task) => awaitsUnplaced(task, situation)) && { awaitsUnplaced: true as const };
@@ -188,7 +206,7 @@ function read(
   const isUntouched = (task: TaskView): boolean =>
     !situation.isWatched &&
     !isAdded(task) &&
-    !situation.recordOf(task)?.slot.some(({ isOfUpdate, created }) => isOfUpdate && isAfter(created, update));
+    !situation.taskRecordOf(task)?.slot.some(({ isOfUpdate, created }) => isOfUpdate && isAfter(created, update));
   if (isRollback)
     return {
       step: isManualRollback ? 'slots' : 'rolled-back',
@@ -202,56 +220,56 @@ function read(
         done: Math.max(0, done - added - started.filter(isUntouched).length),
         ...wait,
       },
-      pacing: scheduling(`rolling-back ${update.id}`, 5000, 5, true),
+      pacing: schedulingPacing(`rolling-back ${update.id}`, 5000, 5, true),
     };
-  const underWay = sorted(pending, starting);
+  const underWay = sortTasks(pending, starting);
   const reached = Math.min(total, Math.max(done, upToDate()) + doneBefore(record, update, situation));
   // A global service also wants an old task until that has been told to stop.
-  if (reached >= Math.max(total, row.desired) && !renewed.some((task) => isReplacing(task, found)))
+  if (reached >= Math.max(total, row.desired) && !newTasks.some((task) => isReplacing(task, found)))
     return {
       step: 'slots',
       cause: record.lastEvent.id,
       since: lastStart?.at,
       phase: { is: 'monitoring', service },
-      pacing: scheduling(`monitoring ${update.id}`, 3000, 5, true),
+      pacing: schedulingPacing(`monitoring ${update.id}`, 3000, 5, true),
     };
   if (
     !update.failure &&
     starting.length + started.length === 0 &&
-    !renewed.some(({ ended }) => ended) &&
+    !newTasks.some(({ ended }) => ended) &&
     situation.now - update.at < SECOND
   )
     return {
       step: 'update-starts',
       cause: update.id,
       phase: { is: 'update-started', service, image, changes },
-      pacing: scheduling(`update-started ${update.id}`, 3000, 0.055),
+      pacing: schedulingPacing(`update-started ${update.id}`, 3000, 0.055),
     };
   // The updater turns to the next slot as soon as a new task runs, and does not wait until the old one has stopped.
   const overlapping =
     underWay.length > 0
       ? []
       : started.filter((task) => {
-          const own = situation.recordOf(task);
+          const own = situation.taskRecordOf(task);
           return own?.running === lastStart && isReplacing(own, found);
         });
   const isRestart = (task: TaskView): boolean =>
     situation
-      .recordOf(task)
+      .taskRecordOf(task)
       ?.slot.some(({ id, created, running }) => id !== task.id && running && isAfter(created, from)) ?? false;
-  const tasks = sorted(underWay, overlapping).filter((task) => !isAdded(task) && !isRestart(task));
-  const isBetweenSlots = tasks.length === 0 && renewed.length === done && lastStart !== null;
-  const quiet = situation.now - record.lastEvent.at;
-  const isDelayed = row.hasUpdateDelay === true && isBetweenSlots && quiet >= DELAY_FROM;
+  const tasks = sortTasks(underWay, overlapping).filter((task) => !isAdded(task) && !isRestart(task));
+  const isBetweenSlots = tasks.length === 0 && newTasks.length === done && lastStart !== null;
+  const idleFor = situation.now - record.lastEvent.at;
+  const isDelayed = row.hasUpdateDelay === true && isBetweenSlots && idleFor >= DELAY_FROM;
   const isIdle =
     !row.hasUpdateDelay &&
     isBetweenSlots &&
-    quiet >= UPDATES_WITHIN &&
+    idleFor >= UPDATES_WITHIN &&
     !update.failure &&
     !situation.isWatched &&
     situation.tasks.waiting(row.id).length === 0;
   const unplaced =
-    renewed.some(({ unfit, running }) => unfit && !running) && found.get(row.id, 'unschedulable')?.figures.error;
+    newTasks.some(({ unfit, running }) => unfit && !running) && found.get(row.id, 'unschedulable')?.figures.error;
   // A small update shows every slot. A large one shows the first few and then runs on like any other wait.
   const isFirst = done === 0;
   return {
@@ -261,7 +279,7 @@ function read(
     phase: {
       is: 'updating',
       service,
-      ...namesOf(tasks),
+      ...taskNameFields(tasks),
       done: reached - overlapping.length,
       total,
       changes,
@@ -272,7 +290,12 @@ function read(
       error,
       ...end,
     },
-    pacing: scheduling(`slot ${Math.min(done, 6)} ${update.id}`, isFirst ? 3000 : 2000, isFirst ? 0.9 : 3.5, true),
+    pacing: schedulingPacing(
+      `slot ${Math.min(done, 6)} ${update.id}`,
+      isFirst ? 3000 : 2000,
+      isFirst ? 0.9 : 3.5,
+      true,
+    ),
   };
 }
 
@@ -307,13 +330,13 @@ const runsOtherImage = ({ id, image }: ServiceView, skipped: readonly string[], 
 
 /** No node reports the end of a task that never had one, so its successor waits until the updater's timeout. */
 function awaitsUnplaced(task: TaskView, situation: Situation): boolean {
-  const record = situation.recordOf(task);
+  const record = situation.taskRecordOf(task);
   const old = situation.tasks.get((record && predecessorOf(record))?.id ?? '');
   return task.desiredState === 'ready' && old?.state === 'pending' && old.nodeId === null;
 }
 
 /** Counts the slots that the update had reached before it was paused. */
-function doneBefore({ slots }: ServiceRecord, update: Update, { tasks, runs }: Situation): number {
+function doneBefore({ slots }: ServiceRecord, update: ServiceUpdate, { tasks, runs }: Situation): number {
   if (!update.resumes) return 0;
   return [...slots.values()].filter((slot) => {
     const last = slot.at(-1);
@@ -323,11 +346,11 @@ function doneBefore({ slots }: ServiceRecord, update: Update, { tasks, runs }: S
 }
 
 /** A global service wants both tasks of a node while one starts before the other is stopped. */
-function nodesOf({ id, constraints }: ServiceView, situation: Situation): number {
+function countTargetNodes({ id, constraints }: ServiceView, situation: Situation): number {
   const { snapshot, nodeWithId } = situation;
   // The update also fills the nodes whose task was not restarted.
   const isDue = (task: TaskView): boolean => {
-    const node = situation.recordOf(task)?.left ? nodeWithId(task.nodeId ?? '') : undefined;
+    const node = situation.taskRecordOf(task)?.left ? nodeWithId(task.nodeId ?? '') : undefined;
     return (
       isWanted(task) ||
       (node?.state === 'ready' && node.availability === 'active' && meetsConstraints(constraints, node, situation))
@@ -338,7 +361,7 @@ function nodesOf({ id, constraints }: ServiceView, situation: Situation): number
 }
 
 /** With `start-first`, the old task still runs beside the new one. */
-function isReplacing(record: TaskRecord | undefined, found: Found): boolean {
+function isReplacing(record: TaskRecord | undefined, found: FindingSet): boolean {
   // A task that was given up earlier may be reported as running again when its node returns.
   const wasGivenUp = ({ stopped }: TaskRecord): boolean => stopped !== null && isAfter(record?.running, stopped);
   return (record?.slot.slice(0, -1) ?? []).some(

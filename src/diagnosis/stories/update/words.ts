@@ -3,29 +3,32 @@ import { t } from '@lingui/core/macro';
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import { changesText, firstPhrases } from '../../words/change-summary.ts';
 import { newTaskFailure } from '../../words/findings/service-words.ts';
-import { type CaptionText, listOf, say } from '../../words/wording.ts';
-import { type Outcome, type Phase, type PhaseWords, taskList } from '../shared-words.ts';
+import { type CaptionText, captionLines, shortList } from '../../words/wording.ts';
+import { type Outcome, type Phase, type PhaseTextBuilders, taskList } from '../shared-words.ts';
 
 export const updatePhases = {
   'update-started': ({ service, image, changes }) =>
-    say(
+    captionLines(
       t`A rolling update of ${service} begins.`,
       differenceText(changes) || t`New tasks with ${image} replace the old ones.`,
     ),
   updating: (phase) => {
     const { service, done, total } = phase;
     if (phase.isIdle)
-      return say(t`The update of ${service} has not completed yet.`, t`No task is being replaced at the moment.`);
+      return captionLines(
+        t`The update of ${service} has not completed yet.`,
+        t`No task is being replaced at the moment.`,
+      );
     const keepsReason = Boolean(phase.unplaced || phase.awaitsUnplaced || phase.error);
-    return { ...say(t`Updating ${service}: ${done} of ${total} done.`, progressText(phase)), keepsReason };
+    return { ...captionLines(t`Updating ${service}: ${done} of ${total} done.`, progressText(phase)), keepsReason };
   },
   monitoring: ({ service }) =>
-    say(
+    captionLines(
       t`All tasks of ${service} are replaced.`,
       t`The leader watches them for failures before it completes the update.`,
     ),
   'rolling-back': ({ service, awaitsUnplaced, ...failure }) => ({
-    ...say(
+    ...captionLines(
       t`${service} is rolling back its latest change.`,
       awaitsUnplaced
         ? unplacedWaitText()
@@ -33,7 +36,7 @@ export const updatePhases = {
     ),
     keepsReason: Boolean(awaitsUnplaced),
   }),
-} satisfies Partial<PhaseWords>;
+} satisfies Partial<PhaseTextBuilders>;
 
 /** Says the most pressing thing: a hold-up, a failure, or else the current work. */
 function progressText(phase: Phase<'updating'>): string {
@@ -54,20 +57,21 @@ const differenceText = (changes: SpecChanges): string =>
 
 export function updateRecap(outcome: Outcome<'update'>, time: string): CaptionText {
   const { service, image, keepsImage, changes, result } = outcome;
-  if (result === 'paused' || result === 'blocked') return say(t`The update of ${service} has not completed yet.`);
+  if (result === 'paused' || result === 'blocked')
+    return captionLines(t`The update of ${service} has not completed yet.`);
   if (outcome.isAutomatic)
-    return say(
+    return captionLines(
       t`${service} is back at its previous version.`,
       newTaskFailure(outcome) || t`A new task failed or ended early.`,
     );
-  const nodes = listOf(outcome.skipped ?? []);
+  const nodes = shortList(outcome.skipped ?? []);
   const skipped = nodes && t`Swarm skips paused nodes, so it replaced no task on ${nodes}.`;
   if (result === 'completed')
-    return say(
+    return captionLines(
       t`${service} was updated in ${time}.`,
       skipped || differenceText(changes) || (keepsImage ? '' : t`Its tasks run ${image}.`),
     );
-  return say(
+  return captionLines(
     keepsImage
       ? t`${service} was rolled back, and keeps the image ${image}.`
       : t`${service} was rolled back to ${image}.`,

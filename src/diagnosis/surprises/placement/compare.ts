@@ -11,52 +11,60 @@
  */
 import type { NodeView } from '../../../protocol/snapshot.ts';
 import type { PlacementSurprise } from '../../../protocol/surprise.ts';
-import { type Batch, ONE_ACTION, type Share, type Support } from '../../facts/history/placement-history.ts';
+import {
+  type CauseCount,
+  type DecisionTally,
+  type PlacementBatch,
+  SAME_ACTION_WITHIN,
+} from '../../facts/history/placement-history.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 
-const FEWEST_TASKS = 3;
+const MIN_TASKS = 3;
 const NEARLY_ALL = 0.8;
 
-type Crowding = Pick<PlacementSurprise, 'nodes' | 'count'> & { support: Support };
+type Crowding = Pick<PlacementSurprise, 'nodes' | 'count'> & { support: CauseCount };
 
 export function comparePlacement(situation: Situation): PlacementSurprise[] {
   const { placements, quietUpTo } = situation.history;
   return placements.batches
-    .filter((batch) => batch.first.id > quietUpTo && batch.whole.count >= FEWEST_TASKS && isComplete(batch, situation))
+    .filter((batch) => batch.first.id > quietUpTo && batch.whole.count >= MIN_TASKS && isComplete(batch, situation))
     .flatMap((batch) => surpriseOf(batch, situation) ?? [])
     .reverse();
 }
 
 /** Only the newest batch can still grow. */
-function isComplete(batch: Batch, { now, history }: Situation): boolean {
+function isComplete(batch: PlacementBatch, { now, history }: Situation): boolean {
   if (batch !== history.placements.batches.at(-1)) return true;
   const isUpdating = (id: string): boolean =>
     ['updating', 'rollback_started'].includes(history.services.services.get(id)?.update?.state ?? '');
-  return now - batch.lastAt >= ONE_ACTION && ![...batch.serviceIds].some(isUpdating);
+  return now - batch.lastAt >= SAME_ACTION_WITHIN && ![...batch.serviceIds].some(isUpdating);
 }
 
-function surpriseOf(batch: Batch, situation: Situation): PlacementSurprise | null {
+function surpriseOf(batch: PlacementBatch, situation: Situation): PlacementSurprise | null {
   const { nodes } = situation.snapshot;
   const crowding = onOneNode(batch, nodes) ?? onReadyNodes(batch, nodes);
   const services = crowding ? [...batch.serviceIds].flatMap((id) => situation.serviceWithId(id)?.name ?? []) : [];
   if (!crowding || services.length === 0) return null;
-  const { support, ...figures } = crowding;
+  const { support, ...counts } = crowding;
   return {
     is: 'placement',
     id: `placement ${batch.first.id}`,
     since: batch.first.at,
     event: support.event,
     services,
-    ...figures,
+    ...counts,
     total: batch.whole.count,
     cause: support.cause,
   };
 }
 
-function onOneNode({ nodes: shares, whole, origins, hasNewSlots }: Batch, nodes: readonly NodeView[]): Crowding | null {
-  const least = NEARLY_ALL * whole.count;
+function onOneNode(
+  { nodes: shares, whole, origins, hasNewSlots }: PlacementBatch,
+  nodes: readonly NodeView[],
+): Crowding | null {
+  const minCount = NEARLY_ALL * whole.count;
   for (const [name, share] of shares) {
-    const support = share.count >= least && commonCause(share, least);
+    const support = share.count >= minCount && commonCause(share, minCount);
     const isAlternative = ({ machine, state, availability }: NodeView): boolean =>
       machine !== name && state === 'ready' && (availability === 'active' || hasNewSlots || !origins.has(machine));
     if (support && nodes.some(isAlternative)) return { nodes: [name], count: share.count, support };
@@ -64,7 +72,7 @@ function onOneNode({ nodes: shares, whole, origins, hasNewSlots }: Batch, nodes:
   return null;
 }
 
-function onReadyNodes(batch: Batch, nodes: readonly NodeView[]): Crowding | null {
+function onReadyNodes(batch: PlacementBatch, nodes: readonly NodeView[]): Crowding | null {
   const { nodes: shares, whole, ranked, mostCandidates, unready } = batch;
   if (unready.size === 0 || whole.count <= shares.size || mostCandidates > shares.size) return null;
   const support = commonCause(whole, whole.count);
@@ -89,8 +97,8 @@ const SPECIFIC_FIRST: readonly PlacementSurprise['cause']['is'][] = [
   'fewest',
 ];
 
-function commonCause({ causes }: Share, least: number): Support | undefined {
+function commonCause({ causes }: DecisionTally, minCount: number): CauseCount | undefined {
   return [...causes.values()]
-    .filter(({ count, event }) => count >= least && event !== 0)
+    .filter(({ count, event }) => count >= minCount && event !== 0)
     .sort((a, b) => SPECIFIC_FIRST.indexOf(a.cause.is) - SPECIFIC_FIRST.indexOf(b.cause.is))[0];
 }

@@ -1,7 +1,7 @@
 /** Builds the caption's sentence about new tasks that were not spread over the nodes, with the reason. */
 import { plural, t } from '@lingui/core/macro';
 import type { PlacementSurprise } from '../../../protocol/surprise.ts';
-import { code, listed } from '../../words/wording.ts';
+import { code, joinNames } from '../../words/wording.ts';
 
 /** More nodes than this are counted instead of named. */
 const NAMED_NODES = 2;
@@ -44,7 +44,8 @@ function oneNodeText(tasks: string, node: string, { cause, services }: Placement
 }
 
 function severalNodesText(tasks: string, { cause, nodes: names }: PlacementSurprise): string {
-  const nodes = names.length > NAMED_NODES ? plural(names.length, { one: '# node', other: '# nodes' }) : listed(names);
+  const nodes =
+    names.length > NAMED_NODES ? plural(names.length, { one: '# node', other: '# nodes' }) : joinNames(names);
   if (cause.is === 'reconnected') return t`${tasks} went to ${nodes}, because no other node had reconnected.`;
   return cause.is === 'ready'
     ? t`${tasks} went to ${nodes}, because no other node was Ready then.`

@@ -1,6 +1,6 @@
 /** Finds the visits (simulated user actions, such as voting) that fail because certain services do not answer. */
 import type { NoticedVisit } from '../../../protocol/story.ts';
-import { chainFrom } from '../../facts/load/calls.ts';
+import { callChainFrom } from '../../facts/load/calls.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 
 /**
@@ -15,7 +15,7 @@ export function affectedVisits(
 ): NoticedVisit[] {
   const reaches = (name: string): boolean => {
     const entry = snapshot.network?.connections.find(({ from, to }) => !from && to?.name === name)?.to;
-    return (entry ? chainFrom(entry.id, snapshot) : []).some((id) => serviceIds.includes(id));
+    return (entry ? callChainFrom(entry.id, snapshot) : []).some((id) => serviceIds.includes(id));
   };
   const visits = (snapshot.visitors?.applications ?? []).flatMap(({ visits, isPlain }) =>
     visits.filter(({ service }) => reaches(service)).map((visit) => ({ ...visit, isPlain })),

@@ -8,14 +8,14 @@ import type { ConnectionView, Workload } from '../../../protocol/connection-view
 import type { RequestsSurprise } from '../../../protocol/surprise.ts';
 import { latest } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { RECENT } from '../../findings/failure-causes.ts';
-import type { Found } from '../../findings/rule.ts';
+import { FAILURE_COUNTS_FOR } from '../../findings/failure-causes.ts';
+import type { FindingSet } from '../../findings/rule.ts';
 import { affectedVisits } from './affected-visits.ts';
 import { failuresOnTheWay } from './failures-on-the-way.ts';
-import { causeOf, type Outage, outageOf, type Unanswered } from './outage.ts';
+import { causeOf, type ServiceOutage, serviceOutageOf, type UnansweredService } from './outage.ts';
 import { uncountedWrites } from './uncounted-writes.ts';
 
-export function compareRequests(situation: Situation, found: Found): RequestsSurprise[] {
+export function compareRequests(situation: Situation, found: FindingSet): RequestsSurprise[] {
   const unanswered = unansweredServices(situation).map((one) => withObstacle(one, found));
   const outages = [...groupBy(unanswered, ({ is }) => is).values()].map((alike) => surpriseOf(alike, situation));
   // An outage that the visitors have met comes first, and then the one of the latest action.
@@ -24,8 +24,8 @@ export function compareRequests(situation: Situation, found: Found): RequestsSur
 }
 
 /** If no replacement task can come, gives the reason for that in place of how the tasks ended. */
-function withObstacle(outage: Unanswered, found: Found): Unanswered {
-  if (outage.is === 'no-task' && found.standstill?.severity === 'problem') return { ...outage, is: 'no-leader' };
+function withObstacle(outage: UnansweredService, found: FindingSet): UnansweredService {
+  if (outage.is === 'no-task' && found.leaderOutage?.severity === 'problem') return { ...outage, is: 'no-leader' };
   const pending = (outage.is === 'no-task' || outage.is === 'lost') && found.get(outage.service.id, 'unschedulable');
   if (!pending) return outage;
   const { isConstrained, unavailable } = pending.figures;
@@ -33,48 +33,54 @@ function withObstacle(outage: Unanswered, found: Found): Unanswered {
 }
 
 /** Returns the services that cannot answer, nearest to the clients first, but none that is behind another such. */
-function unansweredServices(situation: Situation): Unanswered[] {
+function unansweredServices(situation: Situation): UnansweredService[] {
   const connections = (situation.snapshot.network?.connections ?? []).filter(
     ({ to, succeeded }) => to?.kind === 'service' && succeeded > 0,
   );
   const isCalled = ({ id }: Workload): boolean => connections.some(({ to, from }) => to?.id === id && from?.id !== id);
   const pending = new Set([
     ...connections.filter(({ from }) => !from),
-    ...connections.filter(({ from }) => from && !isCalled(from) && outageOf(from.id, situation)?.is !== 'removed'),
+    ...connections.filter(
+      ({ from }) => from && !isCalled(from) && serviceOutageOf(from.id, situation)?.is !== 'removed',
+    ),
   ]);
-  const unanswered = new Map<string, Unanswered>();
+  const unanswered = new Map<string, UnansweredService>();
   for (const connection of pending) {
     const service = connection.to!;
-    const outage = outageOf(service.id, situation);
+    const outage = serviceOutageOf(service.id, situation);
     const calls = connections.filter(({ from }) => from?.id === service.id);
-    const behind = outage ? calls.filter((call) => awaits(outage, call, situation)) : calls;
-    for (const next of behind) pending.add(next);
-    if (outage && behind.length === 0 && isMissed(connection, outage, situation))
+    const blockingCalls = outage ? calls.filter((call) => waitsForDependency(outage, call, situation)) : calls;
+    for (const next of blockingCalls) pending.add(next);
+    if (outage && blockingCalls.length === 0 && isMissed(connection, outage, situation))
       unanswered.set(service.id, { ...outage, service });
   }
   return [...unanswered.values()];
 }
 
 /** Returns true if the service's new tasks cannot get ready, because they call a service that does not answer. */
-const awaits = ({ is, since }: Outage, { to, lastFailure }: ConnectionView, situation: Situation): boolean =>
+const waitsForDependency = (
+  { is, since }: ServiceOutage,
+  { to, lastFailure }: ConnectionView,
+  situation: Situation,
+): boolean =>
   (is === 'lost' || is === 'no-task') &&
-  (lastFailure?.at ?? 0) > Math.max(situation.now - RECENT, is === 'lost' ? since.at : 0) &&
-  outageOf(to!.id, situation) !== null;
+  (lastFailure?.at ?? 0) > Math.max(situation.now - FAILURE_COUNTS_FOR, is === 'lost' ? since.at : 0) &&
+  serviceOutageOf(to!.id, situation) !== null;
 
 /** Returns true if callers miss the service. A request to a dead host fails late, so recent use is enough. */
 function isMissed(
   { from, to, lastSuccessAt, lastFailure }: ConnectionView,
-  { is, since }: Outage,
+  { is, since }: ServiceOutage,
   situation: Situation,
 ): boolean {
   // Nobody expects a removed service to answer its clients, and a new one may have taken its name.
   if (is === 'removed' && (!from || situation.snapshot.services.some(({ name }) => name === to!.name))) return false;
   const failedAt = lastFailure?.at ?? 0;
-  if (is === 'lost' || is === 'paused') return Math.max(lastSuccessAt ?? 0, failedAt) > since.at - RECENT;
-  return failedAt >= since.at && situation.now - failedAt < RECENT;
+  if (is === 'lost' || is === 'paused') return Math.max(lastSuccessAt ?? 0, failedAt) > since.at - FAILURE_COUNTS_FOR;
+  return failedAt >= since.at && situation.now - failedAt < FAILURE_COUNTS_FOR;
 }
 
-function surpriseOf(unanswered: readonly Unanswered[], situation: Situation): RequestsSurprise {
+function surpriseOf(unanswered: readonly UnansweredService[], situation: Situation): RequestsSurprise {
   const last = latest(unanswered.map(({ since }) => since))!;
   return {
     is: 'requests',

@@ -2,12 +2,12 @@
 import type { RequestsCause, RequestsSurprise } from '../../../protocol/surprise.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { type Entry, type Found, isEntry } from '../../findings/rule.ts';
+import { type FindingEntry, type FindingSet, isFindingEntry } from '../../findings/rule.ts';
 import { affectedVisits } from './affected-visits.ts';
 
-type Failing = Entry<'requests-failing'>;
+type Failing = FindingEntry<'requests-failing'>;
 
-export function failuresOnTheWay(situation: Situation, found: Found): RequestsSurprise[] {
+export function failuresOnTheWay(situation: Situation, found: FindingSet): RequestsSurprise[] {
   const all = found.withCode('requests-failing').filter(({ severity }) => severity === 'problem');
   // A service whose requests also fail for a reason of its own would not be answered without the fault either.
   const failing = all.filter(
@@ -15,10 +15,10 @@ export function failuresOnTheWay(situation: Situation, found: Found): RequestsSu
       figures.from !== subject.name && all.every((one) => one.cause || one.subject.id !== subject.id),
   );
   const faults = [...new Set(failing.map(({ cause }) => cause))]
-    .filter(isEntry)
+    .filter(isFindingEntry)
     .sort((a, b) => a.origin.id - b.origin.id);
-  const absences = faults.filter(({ traits }) => traits.aspect === 'absence');
-  const isOnly = all.every(({ cause }) => isEntry(cause) && absences.includes(cause));
+  const absences = faults.filter(({ traits }) => traits.category === 'absence');
+  const isOnly = all.every(({ cause }) => isFindingEntry(cause) && absences.includes(cause));
   // Requests hit the silent nodes in turn, so all are named to keep the sentence stable.
   const silent = found.withCode('node-silent').filter(({ figures }) => figures.outage !== null);
   const nodes = [
@@ -26,14 +26,14 @@ export function failuresOnTheWay(situation: Situation, found: Found): RequestsSu
   ].sort();
   return faults.flatMap((fault) => {
     const cause = fault === absences[0] ? ({ is: 'absent-node', nodes, isOnly } as const) : causeOf(fault);
-    const own = failing.filter((one) => one.cause === fault).sort((a, b) => a.since.at - b.since.at);
-    return cause ? surpriseOf(fault, cause, own, situation) : [];
+    const caused = failing.filter((one) => one.cause === fault).sort((a, b) => a.since.at - b.since.at);
+    return cause ? surpriseOf(fault, cause, caused, situation) : [];
   });
 }
 
 /** Names one service, to keep the sentence stable: one that is never answered, or else the first that failed. */
 function surpriseOf(
-  { id, origin }: Entry,
+  { id, origin }: FindingEntry,
   cause: RequestsCause,
   failing: readonly Failing[],
   situation: Situation,
@@ -46,12 +46,12 @@ function surpriseOf(
         target.port === figures.port &&
         (lastSuccessAt ?? 0) < origin.at + SECOND,
     );
-  const total = cause.is === 'absent-node' ? undefined : failing.find(isUnanswered);
-  const { subject } = total ?? failing[0]!;
+  const unanswered = cause.is === 'absent-node' ? undefined : failing.find(isUnanswered);
+  const { subject } = unanswered ?? failing[0]!;
   // A connection that has never been answered does not lead to its service, so the visits are found through its caller
   // too.
-  const caller = situation.snapshot.services.find(({ name }) => name === total?.figures.from);
-  const visits = total ? affectedVisits([subject.id, caller?.id ?? subject.id], false, situation) : [];
+  const caller = situation.snapshot.services.find(({ name }) => name === unanswered?.figures.from);
+  const visits = unanswered ? affectedVisits([subject.id, caller?.id ?? subject.id], false, situation) : [];
   const effect = visits.length > 0 ? 'all' : 'some';
   return {
     is: 'requests',
@@ -66,8 +66,8 @@ function surpriseOf(
   };
 }
 
-function causeOf({ code, traits, subject }: Entry): RequestsCause | null {
-  if (traits.aspect === 'firewall') return { is: 'firewall', node: subject.name };
-  if (traits.aspect === 'link') return { is: code === 'partition' ? 'partition' : 'degraded-link' };
+function causeOf({ code, traits, subject }: FindingEntry): RequestsCause | null {
+  if (traits.category === 'firewall') return { is: 'firewall', node: subject.name };
+  if (traits.category === 'link') return { is: code === 'partition' ? 'partition' : 'degraded-link' };
   return null;
 }

@@ -9,24 +9,24 @@ import type { AbsentNode } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 
 /** The tasks that served last, and what has become of them. */
-export interface Outage {
+export interface ServiceOutage {
   is: 'lost' | 'cut-off' | 'paused' | 'no-task' | 'removed';
   tasks: TaskRecord[];
   /** The event that took the last of them away. */
   since: EventRef;
 }
 
-export interface Unanswered extends Omit<Outage, 'is'> {
-  is: Outage['is'] | 'no-leader' | 'no-node';
+export interface UnansweredService extends Omit<ServiceOutage, 'is'> {
+  is: ServiceOutage['is'] | 'no-leader' | 'no-node';
   service: Workload;
   /** With `no-node`: the unavailable nodes that meet its constraints. */
   suitable?: string[];
 }
 
 /** Returns the common cause of these outages, which must be of one kind. */
-export function causeOf(unanswered: readonly Unanswered[], situation: Situation): RequestsCause {
+export function causeOf(unanswered: readonly UnansweredService[], situation: Situation): RequestsCause {
   const { is } = unanswered[0]!;
-  const isScaledAway = ({ service }: Unanswered): boolean => situation.serviceWithId(service.id)?.desired === 0;
+  const isScaledAway = ({ service }: UnansweredService): boolean => situation.serviceWithId(service.id)?.desired === 0;
   if (is === 'no-task') return { is: unanswered.every(isScaledAway) ? 'no-replicas' : is };
   if (is === 'no-leader' || is === 'removed') return { is };
   if (is === 'no-node') return { is, nodes: [...new Set(unanswered.flatMap(({ suitable = [] }) => suitable))].sort() };
@@ -39,12 +39,12 @@ export function causeOf(unanswered: readonly Unanswered[], situation: Situation)
 }
 
 /** Returns null if a task can answer, or if none has ever run. */
-export function outageOf(serviceId: string, situation: Situation): Outage | null {
+export function serviceOutageOf(serviceId: string, situation: Situation): ServiceOutage | null {
   const record = situation.history.services.services.get(serviceId);
   if (record?.removed && !situation.serviceWithId(serviceId))
     return { is: 'removed', since: record.removed, tasks: [] };
   const slots = record?.slots.values() ?? [];
-  const ends: Outage[] = [];
+  const ends: ServiceOutage[] = [];
   for (const slot of slots) {
     if (slot.some((task) => canAnswer(task, situation))) return null;
     const task = slot.findLast(({ running }) => running);
@@ -84,7 +84,7 @@ export function canAnswer(task: TaskRecord, situation: Situation): boolean {
   return Boolean(container && isUp(container, situation.tasks.get(task.id)) && !lostNodeOf(task, situation));
 }
 
-function endOf(task: TaskRecord, situation: Situation): Outage {
+function endOf(task: TaskRecord, situation: Situation): ServiceOutage {
   const tasks = [task];
   const node = lostNodeOf(task, situation);
   if (node) return { is: isIsolated(node) ? 'cut-off' : 'lost', tasks, since: node.since };

@@ -4,7 +4,7 @@ import type { RequestsCause, RequestsSurprise } from '../../../protocol/surprise
 import type { EventRef } from '../../facts/history/event-ref.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { canAnswer, causeOf, lostNodeOf, outageOf } from './outage.ts';
+import { canAnswer, causeOf, lostNodeOf, serviceOutageOf } from './outage.ts';
 
 interface Stoppage {
   cause: RequestsCause;
@@ -16,12 +16,12 @@ export function uncountedWrites(situation: Situation): RequestsSurprise[] {
   const tally = visitors?.applications.flatMap(({ tallies }) => tallies).find(({ uncounted }) => uncounted > 0);
   const connections = (tally && network?.connections) || [];
   // Nobody calls a worker: it fetches its work.
-  const ofWorkers = connections.filter(
+  const workerCalls = connections.filter(
     ({ from }) => from?.kind === 'service' && !connections.some(({ to }) => to?.id === from.id),
   );
-  for (const connection of ofWorkers) {
+  for (const connection of workerCalls) {
     const { id, name } = connection.from!;
-    const stoppage = hasStopped(connection.from!, situation) ?? hangs(connection, situation);
+    const stoppage = stoppedWorker(connection.from!, situation) ?? hungWorker(connection, situation);
     if (!stoppage) continue;
     const { cause, since } = stoppage;
     const common = { id: `requests:${id}`, since: since.at, event: since.id, services: [name] };
@@ -30,13 +30,13 @@ export function uncountedWrites(situation: Situation): RequestsSurprise[] {
   return [];
 }
 
-function hasStopped(service: Workload, situation: Situation): Stoppage | null {
-  const outage = outageOf(service.id, situation);
+function stoppedWorker(service: Workload, situation: Situation): Stoppage | null {
+  const outage = serviceOutageOf(service.id, situation);
   return outage && { cause: causeOf([{ ...outage, service }], situation), since: outage.since };
 }
 
 /** Detects a worker that waits for ever on a connection to a lost host, because no packet tells it of the loss. */
-function hangs({ from, to, lastSuccessAt, lastFailure }: ConnectionView, situation: Situation): Stoppage | null {
+function hungWorker({ from, to, lastSuccessAt, lastFailure }: ConnectionView, situation: Situation): Stoppage | null {
   const tasksOf = (id = ''): TaskRecord[] =>
     [...(situation.history.services.services.get(id)?.slots.values() ?? [])].flat();
   const lastHeard = Math.max(lastSuccessAt ?? 0, lastFailure?.at ?? 0);

@@ -2,12 +2,12 @@
 import { plural, t } from '@lingui/core/macro';
 import type { RequestsCause, RequestsSurprise } from '../../../protocol/surprise.ts';
 import { itemNoun, visitSubject } from '../../words/visits.ts';
-import { listOf } from '../../words/wording.ts';
+import { shortList } from '../../words/wording.ts';
 
 export function requestsText(surprise: RequestsSurprise): string {
   const { cause } = surprise;
   if (cause.is === 'absent-node' && cause.isOnly) {
-    const nodes = listOf(cause.nodes);
+    const nodes = shortList(cause.nodes);
     return t`Only the requests that go through ${nodes} fail.`;
   }
   const [effect, because] = [effectText(surprise), causeText(surprise)];
@@ -16,7 +16,7 @@ export function requestsText(surprise: RequestsSurprise): string {
 
 /** Returns the effect alone, for use below a headline that has given the cause. */
 export function requestsResultText({ visits, services: names, effect, items = '', cause }: RequestsSurprise): string {
-  const [services, writes] = [listOf(names), itemNoun(items)];
+  const [services, writes] = [shortList(names), itemNoun(items)];
   if (effect === 'uncounted') return t`New ${writes} are not counted as a result.`;
   if (visits.length > 1) return t`Visits fail as a result.`;
   const visit = visits[0] && visitSubject(visits[0]);
@@ -30,7 +30,7 @@ export function requestsResultText({ visits, services: names, effect, items = ''
 const isSilent = ({ is }: RequestsCause): boolean => is === 'lost' || is === 'paused';
 
 function effectText({ effect, visits, services: names, items = '', cause }: RequestsSurprise): string {
-  const [services, writes] = [listOf(names), itemNoun(items)];
+  const [services, writes] = [shortList(names), itemNoun(items)];
   if (effect === 'uncounted') return t`New ${writes} are not counted`;
   if (visits.length > 1) return t`Visits fail`;
   const visit = visits[0] && visitSubject(visits[0]);
@@ -40,9 +40,9 @@ function effectText({ effect, visits, services: names, items = '', cause }: Requ
 }
 
 function causeText({ cause, services: names, visits, effect }: RequestsSurprise): string {
-  const services = listOf(names);
-  const nodes = 'nodes' in cause ? listOf(cause.nodes) : '';
-  const [tasks, count] = 'tasks' in cause ? [listOf(cause.tasks), cause.tasks.length] : ['', 0];
+  const services = shortList(names);
+  const nodes = 'nodes' in cause ? shortList(cause.nodes) : '';
+  const [tasks, count] = 'tasks' in cause ? [shortList(cause.tasks), cause.tasks.length] : ['', 0];
   switch (cause.is) {
     case 'lost':
       if (visits.length === 0 && effect === 'all')

@@ -7,7 +7,7 @@ import type { ContainerView, MachineView } from '../../../protocol/snapshot.ts';
 import type { DifferentTasksSurprise, MissingTasksSurprise, RunningTasksSurprise } from '../../../protocol/surprise.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import type { Found } from '../../findings/rule.ts';
+import type { FindingSet } from '../../findings/rule.ts';
 import { canAnswer } from '../requests/outage.ts';
 
 interface Difference {
@@ -18,7 +18,7 @@ interface Difference {
   event: number;
 }
 
-export const compareRunningTasks = (situation: Situation, found: Found): RunningTasksSurprise[] => [
+export const compareRunningTasks = (situation: Situation, found: FindingSet): RunningTasksSurprise[] => [
   ...surpriseOf('twice', runningTwice(situation)),
   ...surpriseOf('unreplaced', unreplaced(situation, found)),
   ...tooFew(situation, found),
@@ -75,22 +75,22 @@ function weightOf({ id, holds }: ContainerView, { volumes = [] }: MachineView): 
 }
 
 /** Finds the tasks that died after the quorum was lost. Those that died with it belong to the quorum's story. */
-function unreplaced({ deadTasks }: Situation, found: Found): Difference[] {
-  const { standstill } = found;
-  if (standstill?.severity !== 'problem') return [];
+function unreplaced({ deadTasks }: Situation, found: FindingSet): Difference[] {
+  const { leaderOutage } = found;
+  if (leaderOutage?.severity !== 'problem') return [];
   return deadTasks.flatMap(({ task, since }) =>
-    since && since.at > standstill.since.at
+    since && since.at > leaderOutage.since.at
       ? { service: task.serviceName, task: nameOf(task), node: task.machine ?? '', since: since.at, event: since.id }
       : [],
   );
 }
 
 /** Finds lasting shortages. Crash loops are left out, and a service without any task counts as an outage. */
-function tooFew(situation: Situation, found: Found): MissingTasksSurprise[] {
+function tooFew(situation: Situation, found: FindingSet): MissingTasksSurprise[] {
   return [...found.withCode('unschedulable'), ...found.withCode('task-rejected')].flatMap(
     ({ code, subject, severity, since }) => {
       const service = situation.serviceWithId(subject.id);
-      const running = service?.mode === 'replicated' ? situation.runningOf(service) : 0;
+      const running = service?.mode === 'replicated' ? situation.runningCount(service) : 0;
       if (!service || severity !== 'problem' || since.id === 0 || running <= 0 || running >= service.desired) return [];
       const obstacle = code === 'unschedulable' ? 'no-node' : 'rejected';
       const common = {

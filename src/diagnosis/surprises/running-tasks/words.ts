@@ -1,7 +1,7 @@
 /** Builds the caption's sentence about a task that runs twice, has died unreplaced, or is missing. */
 import { t } from '@lingui/core/macro';
 import type { DifferentTasksSurprise, MissingTasksSurprise, RunningTasksSurprise } from '../../../protocol/surprise.ts';
-import { listOf } from '../../words/wording.ts';
+import { shortList } from '../../words/wording.ts';
 
 export const runningTasksText = (surprise: RunningTasksSurprise): string =>
   surprise.difference === 'too-few' ? tooFewText(surprise) : differenceText(surprise);
@@ -17,7 +17,7 @@ export const shortageText = ({ services: [service = ''], running, desired }: Mis
   t`${service} runs only ${running} of ${desired} tasks.`;
 
 function differenceText({ difference, task, hasOthers, ...surprise }: DifferentTasksSurprise): string {
-  const nodes = listOf(surprise.nodes);
+  const nodes = shortList(surprise.nodes);
   if (difference === 'twice')
     return hasOthers
       ? t`${task} and other tasks run twice, because the leader cannot stop the old copies.`

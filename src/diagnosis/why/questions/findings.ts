@@ -6,56 +6,70 @@ import type { FaultKind } from '../../../protocol/faults.ts';
 import type { Finding, FindingCode } from '../../../protocol/finding.ts';
 import { workingQuorum } from '../../facts/working-quorum.ts';
 import { TRAITS } from '../../findings/finding-traits.ts';
-import { subjectOf, wordsOf } from '../../findings/finding-words.ts';
+import { findingTextOf, subjectOf } from '../../findings/finding-words.ts';
 import { causeOf } from '../../findings/relations.ts';
 import { sentences } from '../../words/findings/words.ts';
+import { eventIn, HOST_STOPS, setsTemplate } from '../actual-cause.ts';
 import { lastCut } from '../conditions.ts';
-import { eventIn, STOPS, setsTemplate } from '../own-cause.ts';
-import { asked, type Known, merged, problem, type Question, withChains } from './question.ts';
+import {
+  askAsProblem,
+  askQuestion,
+  mergeQuestions,
+  type Question,
+  type QuestionContext,
+  withChains,
+} from './question.ts';
 
-export const eventOf = ({ own, events }: Known, id: EventId | undefined): TraceEvent | undefined =>
+export const eventOf = ({ own, events }: QuestionContext, id: EventId | undefined): TraceEvent | undefined =>
   eventIn(own, id) ?? eventIn(events, id);
 
-export const findingsOf = ({ snapshot }: Known, ref: ObjectRef): Finding[] =>
+export const findingsOf = ({ snapshot }: QuestionContext, ref: ObjectRef): Finding[] =>
   (snapshot.findings ?? []).filter((finding) => subjectOf(finding) === ref);
 
 /** Returns the commands and faults from which these findings follow. */
-export function rootsOf(findings: readonly Finding[], known: Known): TraceEvent[] {
+export function rootCausesOf(findings: readonly Finding[], context: QuestionContext): TraceEvent[] {
   return findings.flatMap((finding) => {
     const { cause } = finding;
-    const event = cause && 'event' in cause ? eventOf(known, cause.event) : undefined;
-    const earlier = causeOf(finding, known.snapshot.findings ?? []);
-    const cut = earlier?.code === 'partition' && ownCut(finding, known);
+    const event = cause && 'event' in cause ? eventOf(context, cause.event) : undefined;
+    const earlier = causeOf(finding, context.snapshot.findings ?? []);
+    const cut = earlier?.code === 'partition' && relevantCut(finding, context);
     if (cut) return [cut];
-    return [...furtherRoots(finding, known), ...(earlier ? rootsOf([earlier], known) : []), ...(event ? [event] : [])];
+    return [
+      ...furtherRootCauses(finding, context),
+      ...(earlier ? rootCausesOf([earlier], context) : []),
+      ...(event ? [event] : []),
+    ];
   });
 }
 
 /** Returns the cut link that affects this finding. The `partition` finding only knows the first of all cuts. */
-function ownCut({ code, subject, figures }: Finding, known: Known): TraceEvent | undefined {
+function relevantCut({ code, subject, figures }: Finding, context: QuestionContext): TraceEvent | undefined {
   const link = code === 'requests-failing' && figures.detail?.code === 'link-cut' ? figures.detail : null;
-  const leader = workingQuorum(known.snapshot)?.leader;
+  const leader = workingQuorum(context.snapshot)?.leader;
   const [from = '', to = ''] = link
     ? [link.from, link.to]
     : subject.kind === 'node' && leader
       ? [subject.name, leader]
       : [];
-  return lastCut(from, [to], known.events);
+  return lastCut(from, [to], context.events);
 }
 
 /** Returns further root causes, for the findings that their one linked cause does not fully explain. */
-function furtherRoots({ code, subject, since, figures }: Finding, known: Known): TraceEvent[] {
-  const last = (matches: (event: TraceEvent) => boolean): TraceEvent[] => [known.events.findLast(matches) ?? []].flat();
+function furtherRootCauses({ code, subject, since, figures }: Finding, context: QuestionContext): TraceEvent[] {
+  const last = (matches: (event: TraceEvent) => boolean): TraceEvent[] =>
+    [context.events.findLast(matches) ?? []].flat();
   switch (code) {
     case 'node-rejoining':
-      return last((event) => event.at <= since && takesOut(event, subject.name));
+      return last((event) => event.at <= since && disablesNode(event, subject.name));
     case 'node-idle':
       return last(
         ({ kind, data, objects }) =>
           kind === 'task.desired' && data.to === 'shutdown' && objects.includes(`node:${subject.id}`),
       );
     case 'tasks-missing':
-      return (figures.lostOn ?? []).flatMap((node) => rootsOfNode(node, ['node-rejoining', 'node-drained'], known));
+      return (figures.lostOn ?? []).flatMap((node) =>
+        rootCausesOfNode(node, ['node-rejoining', 'node-drained'], context),
+      );
     case 'crash-loop':
       // Unless a request has failed, the program ends because of its own spec, wherever it runs.
       return figures.unreached || figures.regained
@@ -68,41 +82,44 @@ function furtherRoots({ code, subject, since, figures }: Finding, known: Known):
 
 const CUTS: readonly FaultKind[] = ['cable-cut', 'partition', 'link-cut', 'daemon-pause'];
 
-const takesOut = ({ kind, data, machine, objects }: TraceEvent, node: string): boolean =>
+const disablesNode = ({ kind, data, machine, objects }: TraceEvent, node: string): boolean =>
   kind === 'input.fault'
     ? CUTS.includes(data.kind) && objects.includes(`machine:${node}`)
-    : machine === node && STOPS.includes(kind);
+    : machine === node && HOST_STOPS.includes(kind);
 
 /** Returns the roots of a node's absence, and of its findings with the codes in `also`. */
-const rootsOfNode = (node: string, also: readonly FindingCode[], known: Known): TraceEvent[] =>
-  rootsOf(
-    findingsOf(known, `machine:${node}`).filter(({ code }) => TRAITS[code].aspect === 'absence' || also.includes(code)),
-    known,
+const rootCausesOfNode = (node: string, also: readonly FindingCode[], context: QuestionContext): TraceEvent[] =>
+  rootCausesOf(
+    findingsOf(context, `machine:${node}`).filter(
+      ({ code }) => TRAITS[code].category === 'absence' || also.includes(code),
+    ),
+    context,
   );
 
 /** Returns the roots of the findings that keep a node from being heard. */
-export const absenceOf = (node: string, known: Known): TraceEvent[] => rootsOfNode(node, [], known);
+export const causesOfAbsence = (node: string, context: QuestionContext): TraceEvent[] =>
+  rootCausesOfNode(node, [], context);
 
 /** Returns a question for each finding, answered by a chain of events. Equal questions are merged. */
-export function findingQuestions(findings: readonly Finding[], known: Known): Question[] {
+export function findingQuestions(findings: readonly Finding[], context: QuestionContext): Question[] {
   const questions = findings.flatMap((finding) => {
     const text = finding.subject.kind === 'node' ? nodeQuestion(finding) : serviceQuestion(finding);
-    const ask = finding.severity === 'problem' ? problem : asked;
-    const own = text ? ask(known, text, eventOf(known, finding.event)) : [];
-    return withChains(own, ...longestWait(finding, known), ...rootsOf([finding], known));
+    const ask = finding.severity === 'problem' ? askAsProblem : askQuestion;
+    const own = text ? ask(context, text, eventOf(context, finding.event)) : [];
+    return withChains(own, ...longestWait(finding, context), ...rootCausesOf([finding], context));
   });
-  return merged(questions);
+  return mergeQuestions(questions);
 }
 
 /** Returns a finding's explanation and its remedy, for a question about another object than its subject. */
-export function adviceOf(finding: Finding | undefined, { snapshot }: Known): string[] {
+export function adviceOf(finding: Finding | undefined, { snapshot }: QuestionContext): string[] {
   if (!finding) return [];
-  const { symptom, cause, details, remedy } = wordsOf(finding, snapshot.findings ?? []);
+  const { symptom, cause, details, remedy } = findingTextOf(finding, snapshot.findings ?? []);
   return [sentences(symptom, cause, details), remedy];
 }
 
 /** Returns the event at which the service's longest-Pending task first found no node. */
-function longestWait({ code, subject }: Finding, { snapshot, own }: Known): TraceEvent[] {
+function longestWait({ code, subject }: Finding, { snapshot, own }: QuestionContext): TraceEvent[] {
   if (code !== 'unschedulable') return [];
   const waiting = snapshot.tasks.filter(
     ({ serviceId, state, desiredState }) =>
@@ -154,8 +171,8 @@ export const firewallQuestion = (node: string, port: string): string =>
 
 function serviceQuestion(finding: Finding): string {
   const service = finding.subject.name;
-  const isOnlyAiling = finding.code === 'unhealthy' && finding.figures.stopped === 0;
-  if (TRAITS[finding.code].failure === 'repeating' && !isOnlyAiling)
+  const isStillRunning = finding.code === 'unhealthy' && finding.figures.stopped === 0;
+  if (TRAITS[finding.code].failure === 'repeating' && !isStillRunning)
     return t`What came before the latest failure of ${service}?`;
   switch (finding.code) {
     case 'update-paused':

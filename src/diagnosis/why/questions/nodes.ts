@@ -8,44 +8,62 @@ import { hasLeft } from '../../facts/actual-state.ts';
 import { laneOf } from '../../facts/lanes.ts';
 import { isMemberOf, workingQuorum } from '../../facts/working-quorum.ts';
 import { nodeStateText, withoutPrefixLength } from '../../words/docker-terms.ts';
-import { faultOf, STOPS } from '../own-cause.ts';
+import { faultOf, HOST_STOPS } from '../actual-cause.ts';
 import { eventOf, findingQuestions, findingsOf, firewallQuestion } from './findings.ts';
 import { addressQuestions } from './host-network.ts';
-import { backupPuzzle, immutablePuzzle } from './puzzles.ts';
-import { asked, type Known, merged, newestOwn, problem, type Question, withChains } from './question.ts';
-import { behind, leadership, noLeader, refusedVote } from './raft.ts';
+import { backupPitfall, immutablePitfall } from './known-pitfalls.ts';
+import {
+  askAsProblem,
+  askQuestion,
+  mergeQuestions,
+  newestKeyEvent,
+  type Question,
+  type QuestionContext,
+  withChains,
+} from './question.ts';
+import { laggingLogQuestions, leaderQuestions, noLeaderQuestions, refusedVoteQuestions } from './raft.ts';
 
 /** The categories of events that count for a node. Tasks and networks have questions of their own. */
 const nodeLanes: readonly EventLane[] = ['you', 'raft', 'nodes'];
 
-export function nodeQuestions(machine: MachineView, row: NodeView | undefined, known: Known): Question[] {
+export function nodeQuestions(
+  machine: MachineView,
+  nodeView: NodeView | undefined,
+  context: QuestionContext,
+): Question[] {
   const node = machine.name;
   // A host that has joined again has a new entry, whose findings say nothing about the old one.
-  const isOwn = ({ subject }: Finding): boolean => !row || row.id === machine.nodeId || subject.id !== machine.nodeId;
-  const found = findingQuestions(findingsOf(known, `machine:${node}`).filter(isOwn), known);
-  const isMember = machine.nodeId !== null && (row ? !hasLeft(machine, row.id) : known.snapshot.nodes.length === 0);
-  const abnormal = [...found, ...stateQuestions(machine, row, isMember, known)];
+  const isOwn = ({ subject }: Finding): boolean =>
+    !nodeView || nodeView.id === machine.nodeId || subject.id !== machine.nodeId;
+  const found = findingQuestions(findingsOf(context, `machine:${node}`).filter(isOwn), context);
+  const isMember =
+    machine.nodeId !== null && (nodeView ? !hasLeft(machine, nodeView.id) : context.snapshot.nodes.length === 0);
+  const abnormal = [...found, ...stateQuestions(machine, nodeView, isMember, context)];
   const leaderless =
-    machine.role === 'manager' && machine.power && isMemberOf(known.snapshot.quorum, machine) ? noLeader(known) : [];
-  const attachments = isMember ? known.own.filter(isKind('node.attached')) : [];
+    machine.role === 'manager' && machine.power && isMemberOf(context.snapshot.quorum, machine)
+      ? noLeaderQuestions(context)
+      : [];
+  const attachments = isMember ? context.own.filter(isKind('node.attached')) : [];
   // Each further network repeats the addresses that the node already has.
   const attached = attachments.find(({ data }) => data.addresses[0] === attachments.at(-1)?.data.addresses[0]);
   const address = withoutPrefixLength(attached?.data.addresses[0] ?? '');
-  const backup = backupPuzzle(machine, known);
-  return merged([
+  const backup = backupPitfall(machine, context);
+  return mergeQuestions([
     ...backup.filter(({ isProblem }) => isProblem),
     ...(found.length === 0 ? leaderless : []),
-    ...addressQuestions(machine, known),
+    ...addressQuestions(machine, context),
     ...abnormal,
     ...(found.length > 0 ? leaderless : []),
-    ...closedPortQuestions(machine, known),
-    ...behind(machine, known),
-    ...(abnormal.length > 0 ? [] : asked(known, t`What happened to ${node} most recently?`, latestChange(node, known))),
+    ...closedPortQuestions(machine, context),
+    ...laggingLogQuestions(machine, context),
+    ...(abnormal.length > 0
+      ? []
+      : askQuestion(context, t`What happened to ${node} most recently?`, latestChange(node, context))),
     ...backup.filter(({ isProblem }) => !isProblem),
-    ...immutablePuzzle(known.own, known),
-    ...refusedVote(machine, known),
-    ...asked(
-      known,
+    ...immutablePitfall(context.own, context),
+    ...refusedVoteQuestions(machine, context),
+    ...askQuestion(
+      context,
       t`Why does ${node} have the address ${address}?`,
       address ? attached : undefined,
       t`The node's load balancer uses ${address} to forward requests to tasks on an overlay network.`,
@@ -54,39 +72,39 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
 }
 
 /** Returns the node's latest key event. A manager's start is not one, but supersedes the event that it had stopped. */
-function latestChange(node: string, known: Known): TraceEvent | undefined {
-  const latest = newestOwn(known, ({ kind }) => nodeLanes.includes(laneOf(kind)));
+function latestChange(node: string, context: QuestionContext): TraceEvent | undefined {
+  const latest = newestKeyEvent(context, ({ kind }) => nodeLanes.includes(laneOf(kind)));
   if (!latest?.kind.startsWith('manager.') || latest.kind.startsWith('manager.leader')) return latest;
   return (
-    known.own.findLast(({ id, kind, machine }) => id > latest.id && kind === 'manager.started' && machine === node) ??
+    context.own.findLast(({ id, kind, machine }) => id > latest.id && kind === 'manager.started' && machine === node) ??
     latest
   );
 }
 
-const KEEPS_OUT: readonly EventKind[] = [...STOPS, 'daemon.paused', 'swarm.locked', 'swarm.expired'];
+const KEEPS_OUT: readonly EventKind[] = [...HOST_STOPS, 'daemon.paused', 'swarm.locked', 'swarm.expired'];
 const TRIES_AGAIN: readonly EventKind[] = ['daemon.started', 'daemon.resumed', 'swarm.unlock', 'agent.session.closed'];
 
 /** Returns the event that keeps a node Down now. The fault that first silenced it may have been repaired. */
-function keptOutBy(node: string, known: Known): TraceEvent[] {
+function keptOutBy(node: string, context: QuestionContext): TraceEvent[] {
   // An agent also tries managers that it does not need.
-  const needed = [node, workingQuorum(known.snapshot)?.leader];
-  const last = known.own
+  const needed = [node, workingQuorum(context.snapshot)?.leader];
+  const last = context.own
     .filter(isKind(...KEEPS_OUT, ...TRIES_AGAIN))
     .findLast(
       ({ kind, data, machine }) =>
         machine === node && (kind !== 'agent.session.closed' || needed.includes(data.manager)),
     );
-  const obstacle = last && (KEEPS_OUT.includes(last.kind) ? last : eventOf(known, faultOf(last)));
+  const obstacle = last && (KEEPS_OUT.includes(last.kind) ? last : eventOf(context, faultOf(last)));
   return obstacle ? [obstacle] : [];
 }
 
 /** Asks about each closed port, because one that nothing needs has no finding. */
-function closedPortQuestions({ name: node, closedPorts }: MachineView, known: Known): Question[] {
+function closedPortQuestions({ name: node, closedPorts }: MachineView, context: QuestionContext): Question[] {
   return closedPorts.flatMap(({ port, protocol }) =>
-    asked(
-      known,
+    askQuestion(
+      context,
       firewallQuestion(node, `${port}/${protocol}`),
-      known.own.findLast(
+      context.own.findLast(
         ({ kind, data }) =>
           kind === 'input.fault' && data.kind === 'port-close' && data.port === port && data.protocol === protocol,
       ),
@@ -94,28 +112,35 @@ function closedPortQuestions({ name: node, closedPorts }: MachineView, known: Kn
   );
 }
 
-function stateQuestions(machine: MachineView, row: NodeView | undefined, isMember: boolean, known: Known): Question[] {
+function stateQuestions(
+  machine: MachineView,
+  nodeView: NodeView | undefined,
+  isMember: boolean,
+  context: QuestionContext,
+): Question[] {
   const { name: node } = machine;
-  const { own } = known;
-  const here = (kind: EventKind) => own.findLast((event) => event.kind === kind && event.machine === node);
-  const statusChange = own.findLast(({ kind, data }) => kind === 'node.state' && data.state === row?.state);
-  const availability = nodeStateText(row?.availability ?? 'active');
+  const { own } = context;
+  const lastOnHost = (kind: EventKind) => own.findLast((event) => event.kind === kind && event.machine === node);
+  const statusChange = own.findLast(({ kind, data }) => kind === 'node.state' && data.state === nodeView?.state);
+  const availability = nodeStateText(nodeView?.availability ?? 'active');
   const disconnected = own.findLast(({ kind, data }) => kind === 'input.fault' && data.kind === 'cable-cut');
-  const lasting = isMember && !machine.sessionWith ? keptOutBy(node, known) : [];
+  const lasting = isMember && !machine.sessionWith ? keptOutBy(node, context) : [];
   return [
-    row?.state === 'down' ? withChains(problem(known, t`Why is ${node} Down?`, statusChange), ...lasting) : [],
-    machine.power ? [] : asked(known, t`Why is ${node} powered off?`, here('machine.power-off')),
-    machine.cable ? [] : asked(known, t`Why is ${node} disconnected?`, disconnected),
-    row?.state === 'unknown' ? problem(known, t`Why is the status of ${node} Unknown?`, statusChange) : [],
-    machine.swarm === 'locked' ? problem(known, t`Why is ${node} locked?`, here('swarm.locked')) : [],
-    machine.swarm === 'error' ? problem(known, t`Why can ${node} not rejoin?`, here('swarm.expired')) : [],
-    workingQuorum(known.snapshot)?.leader === node ? leadership(node, known) : [],
-    machine.raft?.role === 'candidate' && !machine.raft.preCandidate
-      ? problem(known, t`Why is ${node} a candidate?`, here('raft.election.started'))
+    nodeView?.state === 'down'
+      ? withChains(askAsProblem(context, t`Why is ${node} Down?`, statusChange), ...lasting)
       : [],
-    row && row.availability !== 'active'
-      ? asked(
-          known,
+    machine.power ? [] : askQuestion(context, t`Why is ${node} powered off?`, lastOnHost('machine.power-off')),
+    machine.cable ? [] : askQuestion(context, t`Why is ${node} disconnected?`, disconnected),
+    nodeView?.state === 'unknown' ? askAsProblem(context, t`Why is the status of ${node} Unknown?`, statusChange) : [],
+    machine.swarm === 'locked' ? askAsProblem(context, t`Why is ${node} locked?`, lastOnHost('swarm.locked')) : [],
+    machine.swarm === 'error' ? askAsProblem(context, t`Why can ${node} not rejoin?`, lastOnHost('swarm.expired')) : [],
+    workingQuorum(context.snapshot)?.leader === node ? leaderQuestions(node, context) : [],
+    machine.raft?.role === 'candidate' && !machine.raft.preCandidate
+      ? askAsProblem(context, t`Why is ${node} a candidate?`, lastOnHost('raft.election.started'))
+      : [],
+    nodeView && nodeView.availability !== 'active'
+      ? askQuestion(
+          context,
           t`Why is ${node} set to ${availability}?`,
           own.findLast(isKind('node.availability', 'node.joined')),
         )

@@ -19,15 +19,15 @@ export interface Question {
 }
 
 /** The data for answers: all retained events, and in `own` those about the selected object. Both are oldest first. */
-export interface Known {
+export interface QuestionContext {
   snapshot: Snapshot;
   events: readonly TraceEvent[];
   own: readonly TraceEvent[];
 }
 
 /** Returns a list with the question, or an empty one if no event answers it. */
-export function asked(
-  { events }: Pick<Known, 'events'>,
+export function askQuestion(
+  { events }: Pick<QuestionContext, 'events'>,
   question: string,
   event: TraceEvent | undefined,
   ...facts: string[]
@@ -35,19 +35,20 @@ export function asked(
   return event ? [{ question, event, also: conditionsOf(event, events), facts }] : [];
 }
 
-export const problem = (...args: Parameters<typeof asked>): Question[] =>
-  asked(...args).map((question) => ({ ...question, isProblem: true }));
+export const askAsProblem = (...args: Parameters<typeof askQuestion>): Question[] =>
+  askQuestion(...args).map((question) => ({ ...question, isProblem: true }));
 
 /** Like `askQuestion`, but the last of the sentences is the remedy. */
-export const advised: typeof asked = (known, question, event, ...advice) =>
-  asked(known, question, event, ...advice.slice(0, -1)).map((one) => ({ ...one, remedy: advice.at(-1) }));
+export const askWithAdvice: typeof askQuestion = (context, question, event, ...advice) =>
+  askQuestion(context, question, event, ...advice.slice(0, -1)).map((one) => ({ ...one, remedy: advice.at(-1) }));
 
 /** Like `askWithAdvice`, and marks the question as a problem. */
-export const fixable: typeof asked = (...args) => advised(...args).map((one) => ({ ...one, isProblem: true }));
+export const askWithFix: typeof askQuestion = (...args) =>
+  askWithAdvice(...args).map((one) => ({ ...one, isProblem: true }));
 
 /** Returns the object's newest key event that matches. */
-export const newestOwn = (
-  { own }: Known,
+export const newestKeyEvent = (
+  { own }: QuestionContext,
   matches: (event: TraceEvent) => boolean = () => true,
 ): TraceEvent | undefined => own.findLast((event) => isKeyEvent(event) && matches(event));
 
@@ -56,7 +57,7 @@ export const withChains = (questions: readonly Question[], ...ends: TraceEvent[]
   questions.map((one) => ({ ...one, also: [...one.also, ...ends] }));
 
 /** Merges questions with the same text, at the position of the first. */
-export function merged(questions: readonly Question[]): Question[] {
+export function mergeQuestions(questions: readonly Question[]): Question[] {
   const byText = new Map<string, Question>();
   for (const next of questions) {
     const first = byText.get(next.question);

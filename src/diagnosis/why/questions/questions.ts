@@ -4,46 +4,53 @@ import { t } from '@lingui/core/macro';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { SwarmNetworkView } from '../../../protocol/snapshot.ts';
-import { isOwnNodeUnfit } from '../../facts/decision-figures.ts';
+import { isPreassignedNodeUnfit } from '../../facts/decision-metrics.ts';
 import { shortContainerName } from '../../words/docker-terms.ts';
 import type { Inspected } from '../inspected.ts';
 import { underlayQuestions } from './host-network.ts';
+import { adviceFor, containerPitfall, immutablePitfall } from './known-pitfalls.ts';
 import { nodeQuestions } from './nodes.ts';
-import { adviceFor, containerPuzzle, immutablePuzzle } from './puzzles.ts';
-import { advised, asked, type Known, newestOwn, problem, type Question } from './question.ts';
-import { leadership, noLeader, refusalQuestion } from './raft.ts';
+import {
+  askAsProblem,
+  askQuestion,
+  askWithAdvice,
+  newestKeyEvent,
+  type Question,
+  type QuestionContext,
+} from './question.ts';
+import { leaderQuestions, noLeaderQuestions, refusalQuestion } from './raft.ts';
 import { lossOfBackends, serviceQuestions } from './services.ts';
 import { taskQuestions } from './tasks.ts';
 
 export type { Question };
 
-export function questionsOf(inspected: Inspected, known: Known): Question[] {
+export function questionsOf(inspected: Inspected, context: QuestionContext): Question[] {
   switch (inspected.kind) {
     case 'task':
-      return taskQuestions(inspected.task, inspected.name, known);
+      return taskQuestions(inspected.task, inspected.name, context);
     case 'machine':
-      return nodeQuestions(inspected.machine, inspected.node, known);
+      return nodeQuestions(inspected.machine, inspected.node, context);
     case 'service':
-      return serviceQuestions(inspected.service, known);
+      return serviceQuestions(inspected.service, context);
     case 'network':
-      return [...underlayQuestions(inspected.network, known), ...networkQuestions(inspected.network, known)];
+      return [...underlayQuestions(inspected.network, context), ...networkQuestions(inspected.network, context)];
     case 'swarm':
       return [
-        ...noLeader(known),
-        ...leadership(inspected.quorum.leader, known),
-        ...immutablePuzzle(known.events, known),
+        ...noLeaderQuestions(context),
+        ...leaderQuestions(inspected.quorum.leader, context),
+        ...immutablePitfall(context.events, context),
       ];
     case 'event':
-      return advised(known, eventQuestion(inspected.event), inspected.event, ...adviceFor(inspected.event));
+      return askWithAdvice(context, eventQuestion(inspected.event), inspected.event, ...adviceFor(inspected.event));
     case 'container': {
       const container = shortContainerName(inspected.container.name);
       return [
-        ...containerPuzzle(container, known),
+        ...containerPitfall(container, context),
         // Pausing a container leaves no event.
-        ...asked(
-          known,
+        ...askQuestion(
+          context,
           t`What happened to ${container} most recently?`,
-          inspected.container.state === 'paused' ? undefined : newestOwn(known),
+          inspected.container.state === 'paused' ? undefined : newestKeyEvent(context),
         ),
       ];
     }
@@ -53,56 +60,63 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
 }
 
 /** Explains a request that failed or hangs for a known reason. Returns null otherwise, or if its events are gone. */
-export function requestQuestion({ id }: Pick<FlowView, 'id'>, known: Omit<Known, 'own'>): Question | null {
-  const event = known.events.findLast(({ kind, data }) => kind === 'packet.failed' && data.flow === id);
-  const [failed] = event ? advised(known, t`Why did this request fail?`, event, ...adviceFor(event)) : [];
-  if (failed) return { ...failed, also: [...failed.also, ...emptiedTarget(failed.event, known)] };
-  const drop = known.events.findLast(
+export function requestQuestion({ id }: Pick<FlowView, 'id'>, context: Omit<QuestionContext, 'own'>): Question | null {
+  const event = context.events.findLast(({ kind, data }) => kind === 'packet.failed' && data.flow === id);
+  const [failed] = event ? askWithAdvice(context, t`Why did this request fail?`, event, ...adviceFor(event)) : [];
+  if (failed) return { ...failed, also: [...failed.also, ...emptiedTarget(failed.event, context)] };
+  const drop = context.events.findLast(
     (one) => one.kind === 'packet.hop' && one.data.flow === id && adviceFor(one).length > 0,
   );
-  return drop ? (advised(known, t`Why is there no answer?`, drop, ...adviceFor(drop))[0] ?? null) : null;
+  return drop ? (askWithAdvice(context, t`Why is there no answer?`, drop, ...adviceFor(drop))[0] ?? null) : null;
 }
 
 /** Returns the event that left the called service without a running task. */
-function emptiedTarget({ id, kind, data }: TraceEvent, known: Omit<Known, 'own'>): TraceEvent[] {
+function emptiedTarget({ id, kind, data }: TraceEvent, context: Omit<QuestionContext, 'own'>): TraceEvent[] {
   if (kind !== 'packet.failed' || (data.why !== 'no backend' && data.why !== 'port not published')) return [];
-  const { services, network } = known.snapshot;
+  const { services, network } = context.snapshot;
   const { host, port } = network?.flows.find((flow) => flow.id === data.flow)?.target ?? {};
   const service =
     services.find(({ name }) => name === host) ??
     services.find(({ ports }) => ports.some(({ published }) => published === port));
-  const loss = service?.running === 0 && lossOfBackends(service.id, { ...known, own: known.events }, id);
+  const loss = service?.running === 0 && lossOfBackends(service.id, { ...context, own: context.events }, id);
   return loss ? [loss] : [];
 }
 
 function eventQuestion(event: TraceEvent): string {
   if (event.kind === 'raft.vote' && !event.data.granted) return refusalQuestion(event);
   if (event.kind === 'packet.failed') return t`Why did this request fail?`;
-  if (event.kind === 'scheduler.unfit' && !isOwnNodeUnfit(event.data)) return t`Why is no node eligible?`;
+  if (event.kind === 'scheduler.unfit' && !isPreassignedNodeUnfit(event.data)) return t`Why is no node eligible?`;
   return event.kind === 'net.dropped' ? t`Why was this message lost?` : t`Why did this happen?`;
 }
 
-function networkQuestions({ id, name: network, subnet, ingress }: SwarmNetworkView, known: Known): Question[] {
+function networkQuestions(
+  { id, name: network, subnet, ingress }: SwarmNetworkView,
+  context: QuestionContext,
+): Question[] {
   if (!subnet)
-    return problem(known, t`Why does ${network} have no subnet?`, known.own.findLast(isKind('allocator.waiting')));
+    return askAsProblem(
+      context,
+      t`Why does ${network} have no subnet?`,
+      context.own.findLast(isKind('allocator.waiting')),
+    );
   const hosts = new Set(
-    known.snapshot.network?.overlays.filter((one) => one.network === id).map(({ machine }) => machine),
+    context.snapshot.network?.overlays.filter((one) => one.network === id).map(({ machine }) => machine),
   );
-  const joined = known.own.findLast(({ kind, machine = '' }) => kind === 'network.present' && hosts.has(machine));
+  const joined = context.own.findLast(({ kind, machine = '' }) => kind === 'network.present' && hosts.has(machine));
   const node = joined?.machine ?? '';
   return [
-    ...asked(
-      known,
+    ...askQuestion(
+      context,
       t`Why is ${node} on ${network}?`,
       joined,
       ingress
         ? t`Every node joins the ingress network, so that it can accept published ports.`
         : t`An overlay network extends only to the nodes that run a container attached to it.`,
     ),
-    ...asked(
-      known,
+    ...askQuestion(
+      context,
       t`Why does ${network} have the subnet ${subnet}?`,
-      known.own.findLast(isKind('network.allocated')),
+      context.own.findLast(isKind('network.allocated')),
       t`Unless you give \`--subnet\`, the allocator takes the next free subnet of the swarm's address pools.`,
     ),
   ];

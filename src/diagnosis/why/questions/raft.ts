@@ -6,20 +6,20 @@ import { electedManager, reachabilityOf } from '../../../protocol/reachability.t
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { isMemberOf, workingQuorum } from '../../facts/working-quorum.ts';
 import { conditionsOf, lastCut } from '../conditions.ts';
-import { absenceOf, findingsOf, rootsOf } from './findings.ts';
-import { asked, type Known, type Question } from './question.ts';
+import { causesOfAbsence, findingsOf, rootCausesOf } from './findings.ts';
+import { askQuestion, type Question, type QuestionContext } from './question.ts';
 
 /** A lost message explains a follower's lag for this long. */
 const RECENT = 30_000_000;
 
 /** Explains what happened to the last leader, and why the others have not elected one. The finding gives the counts. */
-export function noLeader(known: Known): Question[] {
-  const { snapshot } = known;
+export function noLeaderQuestions(context: QuestionContext): Question[] {
+  const { snapshot } = context;
   const quorum = workingQuorum(snapshot);
   if (!quorum || quorum.leader !== null || electedManager(reachabilityOf(snapshot))) return [];
-  const strangers = snapshot.machines.filter((one) => one.raft && !isMemberOf(quorum, one)).map(({ name }) => name);
-  const events = known.events.filter(
-    ({ kind, machine = '' }) => kind === 'input.fault' || !strangers.includes(machine),
+  const nonMembers = snapshot.machines.filter((one) => one.raft && !isMemberOf(quorum, one)).map(({ name }) => name);
+  const events = context.events.filter(
+    ({ kind, machine = '' }) => kind === 'input.fault' || !nonMembers.includes(machine),
   );
   const lastLeader = events.findLast(isKind('manager.leader.started'));
   // Older elections belong to a term that already had its leader.
@@ -31,11 +31,13 @@ export function noLeader(known: Known): Question[] {
   );
   const faults = quorum.members
     .filter(({ reachable }) => !reachable)
-    .flatMap(({ machine }) => obstaclesOf(machine, known));
+    .flatMap(({ machine }) => obstaclesOf(machine, context));
   const findings = (snapshot.findings ?? []).filter(
     ({ code }) => code === 'quorum-lost' || code === 'no-leader' || code === 'raft-held',
   );
-  const ends = [...new Set([...rootsOf(findings, known), ...faults, steppedDown, election, ...refusals.slice(-3)])]
+  const ends = [
+    ...new Set([...rootCausesOf(findings, context), ...faults, steppedDown, election, ...refusals.slice(-3)]),
+  ]
     .filter((end) => end !== undefined)
     .sort((a, b) => a.id - b.id);
   const event = ends.pop();
@@ -44,19 +46,19 @@ export function noLeader(known: Known): Question[] {
 }
 
 /** Returns the roots of a manager's absence, or else of whatever hinders its part in Raft. */
-function obstaclesOf(node: string, known: Known): TraceEvent[] {
-  const absence = absenceOf(node, known);
+function obstaclesOf(node: string, context: QuestionContext): TraceEvent[] {
+  const absence = causesOfAbsence(node, context);
   if (absence.length > 0) return absence;
-  const peers = reachabilityOf(known.snapshot).group.map(({ name }) => name);
-  const cut = lastCut(node, peers, known.events);
+  const peers = reachabilityOf(context.snapshot).group.map(({ name }) => name);
+  const cut = lastCut(node, peers, context.events);
   if (cut) return [cut];
-  const own = findingsOf(known, `machine:${node}`).filter(({ code, figures }) =>
+  const own = findingsOf(context, `machine:${node}`).filter(({ code, figures }) =>
     code === 'port-blocked' ? figures.carries === 'management' : code.startsWith('disk-'),
   );
-  const links = known.snapshot.findings?.filter(
+  const links = context.snapshot.findings?.filter(
     ({ code, figures }) => code === 'link-degraded' && figures.nodes.includes(node),
   );
-  return rootsOf(own.length > 0 ? own : (links ?? []), known);
+  return rootCausesOf(own.length > 0 ? own : (links ?? []), context);
 }
 
 /** A voter that adopts a higher term restarts its timer, even if it refuses the vote. */
@@ -66,16 +68,20 @@ function timerFacts(refusal: EventOf<'raft.vote'> | undefined): string[] {
   return [t`Each attempt of ${candidate} restarts the election timer of ${voter}, which has the newer log.`];
 }
 
-export function leadership(node: string | null, known: Known): Question[] {
+export function leaderQuestions(node: string | null, context: QuestionContext): Question[] {
   if (!node) return [];
-  const isStart = ({ kind, machine, objects }: Known['events'][number]) =>
+  const isStart = ({ kind, machine, objects }: QuestionContext['events'][number]) =>
     kind === 'manager.leader.started' && (machine === node || objects.includes(`machine:${node}`));
-  return asked(known, t`Why is ${node} the leader?`, known.own.findLast(isStart) ?? known.events.findLast(isStart));
+  return askQuestion(
+    context,
+    t`Why is ${node} the leader?`,
+    context.own.findLast(isStart) ?? context.events.findLast(isStart),
+  );
 }
 
 /** Explains why a member of the Raft group has committed fewer entries than the leader. */
-export function behind(machine: MachineView, known: Known): Question[] {
-  const { snapshot, events } = known;
+export function laggingLogQuestions(machine: MachineView, context: QuestionContext): Question[] {
+  const { snapshot, events } = context;
   const leading = snapshot.machines.find(({ name }) => name === workingQuorum(snapshot)?.leader);
   const { raft, name: node } = machine;
   if (!raft || !leading?.raft?.memberIds.includes(raft.raftId) || raft.commitIndex >= leading.raft.commitIndex)
@@ -88,12 +94,12 @@ export function behind(machine: MachineView, known: Known): Question[] {
       [from, data.to].includes(node) &&
       [from, data.to].includes(leading.name),
   );
-  const event = lost ?? obstaclesOf(node, known).at(-1);
+  const event = lost ?? obstaclesOf(node, context).at(-1);
   if (!event) return [];
   const [index, leaderIndex] = [raft.commitIndex, leading.raft.commitIndex];
   const facts = [t`The commit index of ${node} is ${index}, and the leader's is ${leaderIndex}.`];
   if (lost) facts.push(t`It will catch up when the leader reaches it again.`);
-  const also = [...conditionsOf(event, events), ...absenceOf(node, known)];
+  const also = [...conditionsOf(event, events), ...causesOfAbsence(node, context)];
   return [{ question: t`Why is the Raft log of ${node} behind?`, event, also, facts }];
 }
 
@@ -101,9 +107,9 @@ export const refusalQuestion = ({ data: { voter, candidate } }: EventOf<'raft.vo
   t`Why did ${voter} refuse to vote for ${candidate}?`;
 
 /** Explains the last vote that this manager refused, or was refused. */
-export function refusedVote({ name }: MachineView, known: Known): Question[] {
-  const vote = known.own
+export function refusedVoteQuestions({ name }: MachineView, context: QuestionContext): Question[] {
+  const vote = context.own
     .filter(isKind('raft.vote'))
     .findLast(({ data }) => !data.granted && (data.candidate === name || data.voter === name));
-  return vote ? asked(known, refusalQuestion(vote), vote) : [];
+  return vote ? askQuestion(context, refusalQuestion(vote), vote) : [];
 }

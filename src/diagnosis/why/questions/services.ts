@@ -4,23 +4,24 @@ import { t } from '@lingui/core/macro';
 import { type EventId, isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { withoutPrefixLength } from '../../words/docker-terms.ts';
-import { findingQuestions, findingsOf, rootsOf } from './findings.ts';
-import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
+import { findingQuestions, findingsOf, rootCausesOf } from './findings.ts';
+import { askAsProblem, askQuestion, newestKeyEvent, type Question, type QuestionContext } from './question.ts';
 
-export function serviceQuestions(row: ServiceView, known: Known): Question[] {
+export function serviceQuestions(row: ServiceView, context: QuestionContext): Question[] {
   const service = row.name;
-  const allocated = known.own.findLast(isKind('service.allocated'));
+  const allocated = context.own.findLast(isKind('service.allocated'));
   const address = withoutPrefixLength(allocated?.data.addresses[0] ?? '');
   return [
-    ...findingQuestions(findingsOf(known, `service:${row.id}`), known),
-    ...noBackends(row, address, known),
-    ...asked(
-      known,
+    ...findingQuestions(findingsOf(context, `service:${row.id}`), context),
+    ...noBackendQuestions(row, address, context),
+    ...askQuestion(
+      context,
       t`What was the last major event of ${service}?`,
-      newestOwn(known, ({ kind }) => kind.startsWith('service.') || kind.startsWith('task.')) ?? newestOwn(known),
+      newestKeyEvent(context, ({ kind }) => kind.startsWith('service.') || kind.startsWith('task.')) ??
+        newestKeyEvent(context),
     ),
-    ...asked(
-      known,
+    ...askQuestion(
+      context,
       t`Why does ${service} have the virtual IP ${address}?`,
       address ? allocated : undefined,
       t`A virtual IP stays the same while tasks come and go. Each connection to it goes to one of the tasks.`,
@@ -28,14 +29,18 @@ export function serviceQuestions(row: ServiceView, known: Known): Question[] {
   ];
 }
 
-function noBackends({ id, name: service, running }: ServiceView, address: string, known: Known): Question[] {
-  const balancers = known.snapshot.network?.balancers.filter((row) => row.service === id) ?? [];
+function noBackendQuestions(
+  { id, name: service, running }: ServiceView,
+  address: string,
+  context: QuestionContext,
+): Question[] {
+  const balancers = context.snapshot.network?.balancers.filter((row) => row.service === id) ?? [];
   const hasBackend = balancers.some(({ destinations }) => destinations.some(({ weight }) => weight > 0));
   if (hasBackend || !address || running > 0) return [];
-  return problem(
-    known,
+  return askAsProblem(
+    context,
     t`Why does ${service} refuse requests?`,
-    lossOfBackends(id, known),
+    lossOfBackends(id, context),
     t`No task is running, so its virtual IP ${address} has no backend.`,
   );
 }
@@ -43,13 +48,13 @@ function noBackends({ id, name: service, running }: ServiceView, address: string
 /** Returns the event that has scaled a service to zero, or else the newest that can have taken a running task away. */
 export function lossOfBackends(
   service: string,
-  known: Known,
+  context: QuestionContext,
   before: EventId = Number.POSITIVE_INFINITY,
 ): TraceEvent | undefined {
-  const scaledDown = findingsOf(known, `service:${service}`).filter(({ code }) => code === 'scaled-to-zero');
+  const scaledDown = findingsOf(context, `service:${service}`).filter(({ code }) => code === 'scaled-to-zero');
   return (
-    rootsOf(scaledDown, known).findLast(({ id }) => id < before) ??
-    known.own.findLast(
+    rootCausesOf(scaledDown, context).findLast(({ id }) => id < before) ??
+    context.own.findLast(
       ({ id, kind, data, objects }) =>
         id < before &&
         objects.includes(`service:${service}`) &&

@@ -8,19 +8,28 @@ import { liveContainer, stopCause } from '../../facts/actual-state.ts';
 import { laneOf } from '../../facts/lanes.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
 import { workingQuorum } from '../../facts/working-quorum.ts';
-import { absenceOf, adviceOf, findingsOf } from './findings.ts';
-import { adviceFor, taskPuzzle } from './puzzles.ts';
-import { advised, asked, fixable, type Known, newestOwn, problem, type Question, withChains } from './question.ts';
+import { adviceOf, causesOfAbsence, findingsOf } from './findings.ts';
+import { adviceFor, taskPitfall } from './known-pitfalls.ts';
+import {
+  askAsProblem,
+  askQuestion,
+  askWithAdvice,
+  askWithFix,
+  newestKeyEvent,
+  type Question,
+  type QuestionContext,
+  withChains,
+} from './question.ts';
 
-export function taskQuestions(row: TaskView, task: string, known: Known): Question[] {
-  const created = known.own.find(isKind('task.created'));
+export function taskQuestions(row: TaskView, task: string, context: QuestionContext): Question[] {
+  const created = context.own.find(isKind('task.created'));
   const isReplacement = created?.data.reasonCode?.code === 'replaces';
-  const puzzle = taskPuzzle(row, t`Why did ${task} fail?`, known);
+  const pitfall = taskPitfall(row, t`Why did ${task} fail?`, context);
   return [
-    ...puzzle,
-    ...stateQuestions(row, task, known).filter(({ question }) => question !== puzzle[0]?.question),
-    ...asked(
-      known,
+    ...pitfall,
+    ...stateQuestions(row, task, context).filter(({ question }) => question !== pitfall[0]?.question),
+    ...askQuestion(
+      context,
       t`Why did ${task} replace an earlier task?`,
       isReplacement ? created : undefined,
       hasSlot(row)
@@ -30,63 +39,68 @@ export function taskQuestions(row: TaskView, task: string, known: Known): Questi
   ];
 }
 
-function stateQuestions(row: TaskView, task: string, known: Known): Question[] {
+function stateQuestions(row: TaskView, task: string, context: QuestionContext): Question[] {
   const { serviceId, machine: node, state } = row;
-  const latest = newestOwn(known, ({ kind }) => laneOf(kind) !== 'network') ?? known.own.at(-1);
-  if (!isWanted(row)) return endQuestion(row, task, latest, known);
-  const waiting = state === 'new' && known.own.findLast(isKind('allocator.waiting'));
+  const latest = newestKeyEvent(context, ({ kind }) => laneOf(kind) !== 'network') ?? context.own.at(-1);
+  if (!isWanted(row)) return endQuestion(row, task, latest, context);
+  const waiting = state === 'new' && context.own.findLast(isKind('allocator.waiting'));
   if (waiting) {
-    const finding = findingsOf(known, `service:${serviceId}`).find(({ code }) => code === 'unallocated');
-    return fixable(known, t`Why is ${task} still New?`, waiting, ...adviceOf(finding, known));
+    const finding = findingsOf(context, `service:${serviceId}`).find(({ code }) => code === 'unallocated');
+    return askWithFix(context, t`Why is ${task} still New?`, waiting, ...adviceOf(finding, context));
   }
   // Details already shows the scheduler's error, so the answer needs no preview.
-  const unfit = state === 'pending' ? known.own.findLast(isKind('scheduler.unfit')) : undefined;
+  const unfit = state === 'pending' ? context.own.findLast(isKind('scheduler.unfit')) : undefined;
   const wait = unfit ?? latest;
   if (!node || unfit) {
     const question = node ? t`Why is ${task} still Pending?` : t`Why is ${task} not assigned to a node?`;
-    return advised(known, question, wait, ...(wait ? adviceFor(wait) : []));
+    return askWithAdvice(context, question, wait, ...(wait ? adviceFor(wait) : []));
   }
-  const progress = newestOwn(
-    known,
+  const progress = newestKeyEvent(
+    context,
     ({ kind, data }) =>
       kind === 'scheduler.decision' ||
       kind === 'task.created' ||
-      (kind === 'task.state' && !OWN_ENDS.includes(data.state)),
+      (kind === 'task.state' && !SELF_ENDED_STATES.includes(data.state)),
   );
   // A task can start for another reason than it was placed, such as the end of its predecessor.
-  const placed = known.own.filter(isKind('scheduler.decision')).slice(-1);
+  const placed = context.own.filter(isKind('scheduler.decision')).slice(-1);
   const isEnded = state === 'failed' || state === 'rejected';
   return [
-    ...(isEnded ? endQuestion(row, task, latest, known) : unnoticedQuestion(row, task, known)),
-    ...withChains(asked(known, placementQuestion(nameOf(row) || task, node), progress ?? latest), ...placed),
+    ...(isEnded ? endQuestion(row, task, latest, context) : unnoticedQuestion(row, task, context)),
+    ...withChains(askQuestion(context, placementQuestion(nameOf(row) || task, node), progress ?? latest), ...placed),
   ];
 }
 
 const placementQuestion = (task: string, node: string): string => t`Why is ${task} on ${node}?`;
 
-const OWN_ENDS: readonly TaskView['state'][] = ['failed', 'rejected', 'complete'];
+const SELF_ENDED_STATES: readonly TaskView['state'][] = ['failed', 'rejected', 'complete'];
 
 /** Explains the earlier of the task's end and the order to stop it. A returning node reports old tasks as Failed. */
-function endQuestion(row: TaskView, task: string, latest: TraceEvent | undefined, known: Known): Question[] {
-  const first = known.own.find(
+function endQuestion(
+  row: TaskView,
+  task: string,
+  latest: TraceEvent | undefined,
+  context: QuestionContext,
+): Question[] {
+  const first = context.own.find(
     ({ kind, data, objects }) =>
       objects.includes(`task:${row.id}`) &&
-      ((kind === 'task.state' && OWN_ENDS.includes(data.state)) ||
+      ((kind === 'task.state' && SELF_ENDED_STATES.includes(data.state)) ||
         (kind === 'task.desired' && (data.to === 'shutdown' || data.to === 'remove'))),
   );
-  const event = known.own.findLast(isKind('task.left')) ?? first ?? latest;
+  const event = context.own.findLast(isKind('task.left')) ?? first ?? latest;
   if (first?.kind === 'task.state')
     return first.data.state === 'complete'
-      ? asked(known, t`Why did ${task} end?`, event)
-      : problem(known, t`Why did ${task} fail?`, event);
+      ? askQuestion(context, t`Why did ${task} end?`, event)
+      : askAsProblem(context, t`Why did ${task} fail?`, event);
   // The task of a removed node names no host, but may still have a container on one.
-  const stillRuns = known.snapshot.machines.some((machine) => liveContainer(row, machine));
-  return problem(known, stillRuns ? t`Why should ${task} shut down?` : t`Why was ${task} shut down?`, event);
+  const stillRuns = context.snapshot.machines.some((machine) => liveContainer(row, machine));
+  return askAsProblem(context, stillRuns ? t`Why should ${task} shut down?` : t`Why was ${task} shut down?`, event);
 }
 
 /** Explains a task that the managers list as Running, although its container has stopped. */
-function unnoticedQuestion(row: TaskView, task: string, known: Known): Question[] {
-  const { snapshot } = known;
+function unnoticedQuestion(row: TaskView, task: string, context: QuestionContext): Question[] {
+  const { snapshot } = context;
   const { machine: node, state } = row;
   const cause =
     state === 'running' &&
@@ -95,9 +109,9 @@ function unnoticedQuestion(row: TaskView, task: string, known: Known): Question[
       snapshot.machines.find(({ name }) => name === node),
     );
   if (!cause || !node) return [];
-  const exit = known.own.findLast(isKind('container.exited'));
+  const exit = context.own.findLast(isKind('container.exited'));
   const hasExited = cause === 'container-ended' || cause === 'container-rerun';
-  const [event, ...also] = [...absenceOf(node, known), ...(hasExited && exit ? [exit] : [])];
+  const [event, ...also] = [...causesOfAbsence(node, context), ...(hasExited && exit ? [exit] : [])];
   const service = snapshot.services.find(({ id }) => id === row.serviceId);
   const isReplaced = service?.mode === 'replicated' && service.restarts === undefined;
   const fact = !workingQuorum(snapshot)?.leader
@@ -108,5 +122,5 @@ function unnoticedQuestion(row: TaskView, task: string, known: Known): Question[
         ? t`The leader does not give up the task of a job, even on a node that is Down.`
         : t`The leader gives up the tasks of ${node} only after it marks that node as Down.`;
   const question = isReplaced ? t`Why has ${task} not been replaced yet?` : t`Why is ${task} still listed as Running?`;
-  return withChains(problem(known, question, event, fact), ...also);
+  return withChains(askAsProblem(context, question, event, fact), ...also);
 }

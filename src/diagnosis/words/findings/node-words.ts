@@ -6,10 +6,10 @@ import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
 import { shortId } from '../docker-terms.ts';
 import { firewallText } from './network-words.ts';
 import { outageRemedy } from './outage-text.ts';
-import { DEMOTE, REMOVE_NODE, type Remedy, run } from './remedy.ts';
+import { DEMOTE, REMOVE_NODE, type Remedy, runCommand } from './remedy.ts';
 
 /** Names a node in a command. Docker refuses a host name that two entries have. */
-export function entryOf(node: string, findings: readonly Finding[]): string {
+export function nodeArgumentOf(node: string, findings: readonly Finding[]): string {
   const old = findings.find(({ code, subject }) => code === 'node-left' && subject.name === node);
   return old?.code === 'node-left' && old.figures.twin ? shortId(old.figures.twin) : node;
 }
@@ -22,9 +22,9 @@ export const stillRunningText = (count: number): string =>
 
 export const mayStillRunText = (): string => t`The old tasks may still run there.`;
 
-export const removal = (node: string, role: NodeFigures['role'], isDown: boolean): Remedy => [
-  role === 'manager' && run(DEMOTE, { node }),
-  run(REMOVE_NODE, { node, when: isDown ? undefined : 'node-down' }),
+export const removalRemedy = (node: string, role: NodeFigures['role'], isDown: boolean): Remedy => [
+  role === 'manager' && runCommand(DEMOTE, { node }),
+  runCommand(REMOVE_NODE, { node, when: isDown ? undefined : 'node-down' }),
 ];
 
 export function absenceRemedy(
@@ -33,18 +33,18 @@ export function absenceRemedy(
   isDown: boolean,
   cause: Finding | undefined,
 ): Remedy {
-  if (outage === 'machine-removed') return removal(node, role, isDown);
+  if (outage === 'machine-removed') return removalRemedy(node, role, isDown);
   if (outage === 'error' && cause) return '';
   if (agent?.dropsReplies)
-    return run('sudo iptables -I INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT', { host: node });
+    return runCommand('sudo iptables -I INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT', { host: node });
   if (agent?.error && !cause)
     return t`If the clocks are right, run \`docker swarm leave --force\` on ${node}, and join it again.`;
   // The finding that silences a working node has the remedy.
-  if (agent || (!outage && silenceCause(cause))) return '';
+  if (agent || (!outage && silenceCauseText(cause))) return '';
   return [outage, ...also].map((fault) => outageRemedy(node, fault));
 }
 
-export function silenceCause(cause: Finding | undefined, agent?: NodeFigures['agent']): string {
+export function silenceCauseText(cause: Finding | undefined, agent?: NodeFigures['agent']): string {
   if (agent?.dropsReplies) return t`Its firewall drops the managers’ replies.`;
   const { error, cutFrom: leader } = agent ?? {};
   if (error) return t`Its agent is refused: “${error}”.`;

@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import type { NodeOutage } from '../../../protocol/finding.ts';
-import { listOf } from '../wording.ts';
-import { REMOVE_NODE, run, type Step } from './remedy.ts';
+import { shortList } from '../wording.ts';
+import { REMOVE_NODE, type RemedyStep, runCommand } from './remedy.ts';
 
 export function outageText(node: string, outage: NodeOutage): string {
   switch (outage) {
@@ -56,7 +56,7 @@ export function outageReason(outage: NodeOutage): string {
   }
 }
 
-export function outageRemedy(node: string, outage: NodeOutage | null): Step {
+export function outageRemedy(node: string, outage: NodeOutage | null): RemedyStep {
   switch (outage) {
     case 'power':
       return { is: 'power-on', node };
@@ -75,7 +75,7 @@ export function outageRemedy(node: string, outage: NodeOutage | null): Step {
     case 'left':
     case 'state-lost':
     case 'machine-removed':
-      return run(REMOVE_NODE, { node });
+      return runCommand(REMOVE_NODE, { node });
     case null:
       return t`Check that ${node} is on, that its Docker daemon runs, and that it reaches port 2377 of a manager.`;
   }
@@ -84,7 +84,7 @@ export function outageRemedy(node: string, outage: NodeOutage | null): Step {
 /** Names the managers that wait for the unlock key. Returns an empty string if there are none. */
 export function lockedText(names: readonly string[] = []): string {
   if (names.length === 0) return '';
-  const nodes = listOf(names);
+  const nodes = shortList(names);
   return names.length === 1
     ? t`${nodes} is locked, and waits for the unlock key.`
     : t`${nodes} are locked, and wait for the unlock key.`;

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { code } from '../wording.ts';
-import { type Command, commandLine, type Remedy, type Step, stepsOf } from './remedy.ts';
+import { commandLine, type Remedy, type RemedyCommand, type RemedyStep, stepsOf } from './remedy.ts';
 import { sentences } from './words.ts';
 
 /** Several faults can ask for the same step, which is said once. */
@@ -11,7 +11,7 @@ export function remedyText(remedy: Remedy): string {
   return sentences(...[...distinct.values()].map(stepText));
 }
 
-function stepText(step: Step): string {
+function stepText(step: RemedyStep): string {
   if (typeof step === 'string') return step;
   const node = ('node' in step && step.node) || '';
   switch (step.is) {
@@ -50,7 +50,7 @@ function stepText(step: Step): string {
   }
 }
 
-function commandText(step: Command): string {
+function commandText(step: RemedyCommand): string {
   const [line, host] = [code(commandLine(step)), step.host];
   const command = host ? t`${line} on ${host}` : line;
   switch (step.when) {

@@ -6,12 +6,12 @@
 import type { BlockedBy } from '../../../protocol/firewall.ts';
 
 /** A string is advice that takes judgement, in the reader's language. */
-export type Step = string | Command | Repair;
+export type RemedyStep = string | RemedyCommand | Repair;
 
 /** Lists may nest, and empty entries are skipped. */
-export type Remedy = Step | false | null | undefined | readonly Remedy[];
+export type Remedy = RemedyStep | false | null | undefined | readonly Remedy[];
 
-export interface Command {
+export interface RemedyCommand {
   is: 'command';
   command: string;
   /** The node that is the command's last argument. It is kept apart because its name can be ambiguous. */
@@ -36,26 +36,26 @@ type HostRepair =
 export const DEMOTE = 'docker node demote';
 export const REMOVE_NODE = 'docker node rm';
 
-export const run = (command: string, options?: Omit<Command, 'is' | 'command'>): Command => ({
+export const runCommand = (command: string, options?: Omit<RemedyCommand, 'is' | 'command'>): RemedyCommand => ({
   is: 'command',
   command,
   ...options,
 });
 
-export const forceUpdate = (service: string, when?: Precondition): Command =>
-  run(`docker service update --force ${service}`, { when });
+export const forceUpdate = (service: string, when?: Precondition): RemedyCommand =>
+  runCommand(`docker service update --force ${service}`, { when });
 
-export const activate = (node: string, when?: Precondition): Command =>
-  run('docker node update --availability active', { node, when });
+export const activateNode = (node: string, when?: Precondition): RemedyCommand =>
+  runCommand('docker node update --availability active', { node, when });
 
-export const leave = (host: string, isManager: boolean, when?: Precondition): Command =>
-  run(isManager ? 'docker swarm leave --force' : 'docker swarm leave', { host, when });
+export const leaveSwarm = (host: string, isManager: boolean, when?: Precondition): RemedyCommand =>
+  runCommand(isManager ? 'docker swarm leave --force' : 'docker swarm leave', { host, when });
 
-export const commandLine = ({ command, node }: Command): string => (node ? `${command} ${node}` : command);
+export const commandLine = ({ command, node }: RemedyCommand): string => (node ? `${command} ${node}` : command);
 
-export const isCommand = (step: Step): step is Command => typeof step !== 'string' && step.is === 'command';
+export const isCommand = (step: RemedyStep): step is RemedyCommand => typeof step !== 'string' && step.is === 'command';
 
-export function stepsOf(remedy: Remedy): Step[] {
+export function stepsOf(remedy: Remedy): RemedyStep[] {
   if (!remedy) return [];
   return typeof remedy === 'string' || 'is' in remedy ? [remedy] : remedy.flatMap(stepsOf);
 }

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import type { QuietEnd } from '../../../protocol/story.ts';
 import { errorText } from '../docker-terms.ts';
-import { type Remedy, run } from './remedy.ts';
+import { type Remedy, runCommand } from './remedy.ts';
 import { sentences } from './words.ts';
 
 /** `constraints` is empty if they are not known. */
@@ -21,7 +21,7 @@ export const waitText = (node: string): string =>
 
 export const pinRemedy = (service: string, from: string): Remedy => [
   t`To keep the service with that data, make sure that ${from} is Ready and Active, and that no constraint rules it out.`,
-  run(`docker service update --constraint-add node.hostname==${from} ${service}`, { when: 'advice-followed' }),
+  runCommand(`docker service update --constraint-add node.hostname==${from} ${service}`, { when: 'advice-followed' }),
   t`In a stack, put that in the file too. Nothing written on another node moves with it. Storage that all nodes share needs no constraint.`,
 ];
 

@@ -7,7 +7,7 @@ import type { Finding, FindingCode, FindingOf } from '../../../protocol/finding.
 import type { CaptionText, QuickFix } from '../wording.ts';
 import type { Remedy } from './remedy.ts';
 
-export interface FindingWords {
+export interface FindingText {
   symptom: string;
   /** The part of the symptom, such as a mistyped option, that is highlighted as wrong. */
   misfit?: string;
@@ -31,7 +31,7 @@ export interface FindingWords {
   prevention?(isUpdate: boolean): Prevention | null;
 }
 
-export type Explanation = Omit<FindingWords, 'symptom'>;
+export type Explanation = Omit<FindingText, 'symptom'>;
 
 /** A change to the stack file or the swarm that keeps a finding from arising. */
 export interface Prevention {
@@ -41,11 +41,11 @@ export interface Prevention {
 }
 
 /** Builds a finding's text. `cause` is the finding that it follows from, and `findings` are all current ones. */
-export type Words<Code extends FindingCode> = (
+export type FindingTextBuilder<Code extends FindingCode> = (
   finding: FindingOf<Code>,
   cause: Finding | undefined,
   findings: readonly Finding[],
-) => FindingWords;
+) => FindingText;
 
 export const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');

@@ -3,7 +3,7 @@
  * are paused, which leaves the services as they are.
  */
 import { t } from '@lingui/core/macro';
-import { listOf } from '../../../diagnosis/words/wording.ts';
+import { shortList } from '../../../diagnosis/words/wording.ts';
 import type { NodeView, VolumeView } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
 import type { Baseline } from '../baseline.ts';
@@ -91,7 +91,7 @@ function memberMoves(baseline: Baseline): Plan[] {
     const free = (one: Subject): NodeView[] => freeNodes(one, 1).filter(({ machine }) => !taken.includes(machine));
     const tasks = members.flatMap((one) => one.live.slice(0, free(one).length));
     if (tasks.length < 2) return [];
-    const names = listOf(members.map(({ name }) => name));
+    const names = shortList(members.map(({ name }) => name));
     const title = t`Members of ${names} land on other nodes`;
     return { subject: members[0]!.service.name, title, ...move(tasks, members.flatMap(free), baseline) };
   });

@@ -5,7 +5,7 @@ import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
-import { type Evidence, explain, failure } from '../evidence.ts';
+import { type Evidence, explainFinding, failure } from '../evidence.ts';
 import { REQUEST_PATIENCE } from '../observe.ts';
 import { hasRulesOnlyOnContainers, isTraefik, type Route, routeText } from '../routes.ts';
 import { standingsOf } from '../standing.ts';
@@ -40,7 +40,7 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
   const caller = along.find(({ service }) => service.name === finding?.figures.from);
   const erring = finding ? undefined : errorSource(route, snapshot);
   const subject = subjects.get(route.misses ?? '') ?? caller ?? subjects.get(erring?.to?.id ?? '') ?? entry;
-  const explanation = route.misses && route.status === 404 ? null : explain(finding, evidence);
+  const explanation = route.misses && route.status === 404 ? null : explainFinding(finding, evidence);
   const [fullName, name] = [(route.misses ? entry : subject).service.name, subject.name];
   const [target, status] = [finding?.figures.target ?? '', erring?.lastStatus];
   const isStale = !plan.isBaseline && caller !== undefined && finding?.figures.reason === 'no such address';

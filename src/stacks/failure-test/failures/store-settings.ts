@@ -1,6 +1,6 @@
 /** The failures of stores that follow from their settings, and that no experiment on a simulated image would show. */
 import { t } from '@lingui/core/macro';
-import { listOf } from '../../../diagnosis/words/wording.ts';
+import { shortList } from '../../../diagnosis/words/wording.ts';
 import { NEWEST_POSTGRES, POSTGRES_DATA } from '../../../images/catalogue/stores-postgres.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Baseline } from '../baseline.ts';
@@ -59,7 +59,7 @@ export function jointStops(evidence: Evidence): Failure[] {
     const isJoint = members.length > 1 && members[0]!.service.stack !== undefined;
     const stopped = isJoint ? counts.reduce((sum, count) => sum + count) : Math.max(...counts);
     if (stopped < 2 || size - stopped >= needed) return [];
-    const names = listOf(members.map(({ name }) => name));
+    const names = shortList(members.map(({ name }) => name));
     return failure(members[counts.indexOf(Math.max(...counts))]!, evidence, {
       is: 'tasks-missing',
       problem: 'members-stop-together',

@@ -2,14 +2,14 @@
 import { t } from '@lingui/core/macro';
 import { SHORTAGES } from '../../../diagnosis/findings/finding-traits.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
-import { listOf } from '../../../diagnosis/words/wording.ts';
+import { shortList } from '../../../diagnosis/words/wording.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { reachabilityOf } from '../../../protocol/reachability.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
 import type { Baseline } from '../baseline.ts';
-import { type Evidence, type Explanation, explain, failure, findingAbout } from '../evidence.ts';
+import { type Evidence, type Explanation, explainFinding, failure, findingAbout } from '../evidence.ts';
 import { TASK_PATIENCE } from '../observe.ts';
 import { isReached } from '../routes.ts';
 import type { Standing } from '../standing.ts';
@@ -60,7 +60,7 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
   const isUpdate = plan.isUpdate === true && plan.serviceId === service.id;
   const hit = running === 0 ? withCallers(service.id, snapshot) : new Set();
   const callers = snapshot.services.flatMap((one) => (one.id !== service.id && hit.has(one.id) ? one.name : []));
-  const names = listOf(callers.map(baseline.places.nameOf));
+  const names = shortList(callers.map(baseline.places.nameOf));
   const minutes = TASK_PATIENCE / SECOND / 60;
   const finding = findingAbout(service.id, SHORTAGES, evidence);
   if (isUpdate && finding?.code === 'update-running' && finding.severity === 'progress')
@@ -73,7 +73,7 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
       finding: finding.code,
       setting: ['deploy', 'update_config'],
     });
-  const explanation = explain(finding, evidence, isUpdate) ?? {
+  const explanation = explainFinding(finding, evidence, isUpdate) ?? {
     cause: t`It has gained no task for ${minutes} minutes.`,
     remedy: t`Check its restart delay and its health check.`,
     finding: null,

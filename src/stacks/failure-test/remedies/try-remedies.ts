@@ -1,13 +1,13 @@
 /** Makes each change in a copy of the stack files, deploys that on a new swarm, and runs the experiments again. */
 import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
-import { listOf } from '../../../diagnosis/words/wording.ts';
+import { shortList } from '../../../diagnosis/words/wording.ts';
 import { CallError } from '../../../protocol/call-error.ts';
 import type { Experiment, Failure, Problem } from '../../../protocol/failure-test.ts';
 import { SEVERITIES } from '../../../protocol/stack-problems.ts';
 import { editStack } from '../../edit/edit-stack.ts';
 import { hunksOf } from '../../edit/hunks.ts';
-import { type Baseline, prepare } from '../baseline.ts';
+import { type Baseline, prepareBaseline } from '../baseline.ts';
 import { plansFor } from '../experiments/table.ts';
 import type { Plan } from '../plan.ts';
 import { titleOf } from '../problems.ts';
@@ -91,7 +91,9 @@ async function obstacleIn(context: Context): Promise<string | null> {
 function setbacksOf(treatments: readonly Treatment[], { places }: Baseline): string {
   const failed = treatments.filter(({ changes, setback }) => setback && changes.length === 0);
   const texts = [...new Set(failed.map(({ setback }) => setback!))].map((text) => {
-    const names = listOf(failed.filter(({ setback }) => setback === text).map(({ service }) => places.nameOf(service)));
+    const names = shortList(
+      failed.filter(({ setback }) => setback === text).map(({ service }) => places.nameOf(service)),
+    );
     return t`Tried for ${names}, and not offered: ${text}`;
   });
   return sentences(...texts);
@@ -160,7 +162,7 @@ async function retest(
 ): Promise<Retest> {
   try {
     const trial = await deployAnew(context.baseline, files, context);
-    return await compare(problem, active, await prepare(trial, context.baseline), context);
+    return await compare(problem, active, await prepareBaseline(trial, context.baseline), context);
   } catch (error) {
     if (error instanceof CallError)
       return refusal(

@@ -1,7 +1,7 @@
 // @module-tag medium
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { wordsOf } from '../../../diagnosis/findings/finding-words.ts';
+import { findingTextOf } from '../../../diagnosis/findings/finding-words.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import { decodeLink } from '../../../sandbox/saved/decode-link.ts';
 import { faultCommand } from '../../../ui/actions/fault-command.ts';
@@ -47,7 +47,7 @@ describe('the diagnosis', () => {
 
   test('names the ports that ufw blocks, until they are allowed', async () => {
     const reader = await CaptionReader.of(start, 'node4: ufw allow 7946; ufw enable', 'wait 3');
-    expect(blocked(reader).map((finding) => wordsOf(finding, []))).toMatchObject([
+    expect(blocked(reader).map((finding) => findingTextOf(finding, []))).toMatchObject([
       {
         command: 'sudo ufw status verbose',
         remedy: 'Allow port 4789/udp in ufw on node4. If a rule denies it, delete that rule.',
@@ -61,7 +61,7 @@ describe('the diagnosis', () => {
     const reader = await CaptionReader.of(start, 'node4: iptables -A INPUT -p tcp --dport 80 -j DROP', 'wait 3');
     expect(blocked(reader)).toEqual([]);
     await reader.play('node4: iptables -A DOCKER-USER -p tcp --dport 80 -j DROP');
-    expect(blocked(reader).map((finding) => wordsOf(finding, []))).toMatchObject([
+    expect(blocked(reader).map((finding) => findingTextOf(finding, []))).toMatchObject([
       { command: 'sudo iptables -S DOCKER-USER' },
     ]);
   });

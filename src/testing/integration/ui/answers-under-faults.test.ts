@@ -2,7 +2,7 @@
 /** Under random faults, the claims of the inspector and of the Raft view hold for the hosts and containers as they really are. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { Rng } from '../../../course/incidents/rng.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
@@ -35,11 +35,11 @@ function faultsOf({ power, cable, daemon, troubles }: MachineView): string[] {
 }
 
 function randomMove(rng: Rng, { snapshot: { machines, quorum } }: Reader): string {
-  const host = rng.of(machines);
+  const host = rng.pick(machines);
   const kind = rng.below(6);
   const shell = kind === 0 ? host : kind <= 2 && machines.find(({ name }) => name === quorum?.leader);
-  if (!shell || !faultsOf(shell).includes('daemon-stop')) return `!${rng.of(faultsOf(host))} ${host.name}`;
-  return `${shell.name}: docker ${rng.of(kind === 0 ? ON_HOST : ON_MANAGER).replace('HOST', host.name)} || true`;
+  if (!shell || !faultsOf(shell).includes('daemon-stop')) return `!${rng.pick(faultsOf(host))} ${host.name}`;
+  return `${shell.name}: docker ${rng.pick(kind === 0 ? ON_HOST : ON_MANAGER).replace('HOST', host.name)} || true`;
 }
 
 async function falseClaims({ snapshot, events, status, asks, why, sentence }: Reader): Promise<string[]> {
@@ -87,8 +87,8 @@ test.each(Array.from({ length: 12 }, (_, index) => index + 1))('seed %i', async 
   const moves: string[] = [];
   let reader = readInspector(player.world);
   for (let step = 0; step < 6; step++) {
-    moves.push(randomMove(rng, reader), `wait ${rng.of([1, 4, 12, 35])}`);
-    for (const move of moves.slice(-2)) await player.play(moveOf(move));
+    moves.push(randomMove(rng, reader), `wait ${rng.pick([1, 4, 12, 35])}`);
+    for (const move of moves.slice(-2)) await player.play(parseMove(move));
     reader = readInspector(player.world);
     expect(await falseClaims(reader), moves.join(' ;; ')).toEqual([]);
   }

@@ -2,7 +2,7 @@
 /** The drawings that a lesson asks for follow the engine's state, and are absent otherwise. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import type { AskedDrawings } from '../../../course/format/page-parts.ts';
+import type { RequestedDrawings } from '../../../course/format/page-parts.ts';
 import { overlaps } from '../../../ui/state/geometry.ts';
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
 import { overviewModel } from '../../../ui/views/overview/model/model.ts';
@@ -16,7 +16,7 @@ const texts = ({ details = [] }: { details?: Detail[] }) => details.map(({ text 
 /** Returns a function that plays moves, lets the cluster settle and draws it. */
 async function cluster() {
   const reader = await CaptionReader.of(scenarioNamed('1+2')!);
-  return async (asked: AskedDrawings, ...moves: string[]) => {
+  return async (asked: RequestedDrawings, ...moves: string[]) => {
     await reader.play(...moves);
     await reader.player.pass(30);
     const snapshot = reader.player.world.snapshot();

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { describeFinding } from '../../../diagnosis/caption/finding-caption.ts';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import type { FindingCode } from '../../../protocol/finding.ts';
@@ -58,7 +58,7 @@ const TRAEFIK = [
 
 async function swarmAfter(...moves: string[]): Promise<CaptionReader> {
   const reader = await CaptionReader.of(scenarioNamed('1+2')!);
-  for (const move of [NETWORK, ...moves]) await reader.player.play(moveOf(move));
+  for (const move of [NETWORK, ...moves]) await reader.player.play(parseMove(move));
   return reader;
 }
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { solutionOf } from '../../../course/format/lesson.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import type { StepWatch } from '../../../course/goals/step-watch.ts';
 import { countOf } from '../../../ui/features/timeline/request-bars.ts';
 import { requestTotal } from '../../../ui/state/request-count.ts';
@@ -27,7 +27,7 @@ test.each([
   'node1: docker service update -d --label-add swarmscope.cpu=5s web',
 ])('after %s, no change of the rate loses a request', async (move) => {
   const player = await LessonPlayer.begin({ start: scenarioNamed('first-swarm') });
-  await player.play(moveOf(move));
+  await player.play(parseMove(move));
   for (const rate of [5, 10, 0, 2]) {
     player.setClientRate(rate);
     await player.pass(8);
@@ -44,7 +44,7 @@ test.each(lessons)('each step of $id counts its own failures', { tags: ['long'],
   for (const step of lesson.steps) {
     // The step's own goals would run slow trials.
     player.watch({ ...step, hints: [], goals: [{ say: '', check: { failedRequests: 0 } }] });
-    for (const move of [...(step.run ?? []).map(moveOf), ...solutionOf(step), moveOf('wait 20')]) {
+    for (const move of [...(step.run ?? []).map(parseMove), ...solutionOf(step), parseMove('wait 20')]) {
       await player.play(move);
       expectTotalsOfBand(player);
       const { requests, state }: StepWatch = player.stepWatch;

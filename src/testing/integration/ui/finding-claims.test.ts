@@ -2,7 +2,7 @@
 /** Runs the checker's claims on findings that the seeded simulations rarely or never reach. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { docker } from '../../fixtures/ui/sentence-cases.ts';
 import { FullTrace } from '../../invariants/narration/full-trace.ts';
@@ -86,7 +86,7 @@ const CASES = [
 
 test.each(CASES)('the checker accepts a true %s, and rejects a false one', async (code, moves, untrue) => {
   const reader = await CaptionReader.of(scenarioNamed('blank'));
-  for (const move of moves) await reader.player.play(moveOf(move));
+  for (const move of moves) await reader.player.play(parseMove(move));
   const { world } = reader.player;
   const trace = new FullTrace();
   for (const event of world.events()) trace.note(event);

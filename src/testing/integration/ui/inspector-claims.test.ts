@@ -2,7 +2,7 @@
 /** The inspector's heading, rows and buttons claim no more than is true, also under several faults. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { actionsFor, subjectOf } from '../../../ui/actions/actions.ts';
@@ -118,7 +118,7 @@ test('the old entry of a host that has joined again is not asked about the new o
   const { player } = await CaptionReader.of(scenarioNamed('first-swarm')!);
   const join = 'docker swarm join --token $(ssh node1 docker swarm join-token -q worker) node1';
   for (const move of ['node4: docker swarm leave', 'wait 30', `node4: ${join}`, 'wait 10'])
-    await player.play(moveOf(move));
+    await player.play(parseMove(move));
   const { snapshot, asks } = readInspector(player.world);
   const idle = snapshot.nodes
     .filter(({ machine }) => machine === 'node4')

@@ -2,7 +2,7 @@
 /** Over random clusters and faults, every view gives each task and node the same condition. To add a view, add its row to `VIEWS`. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { streamAt } from '../../../engine/kernel/random.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -14,7 +14,7 @@ import type { TaskLook } from '../../../ui/views/canvas/task-condition.ts';
 import type { ColumnNode } from '../../../ui/views/parts/columns/plan.ts';
 import { managerFace } from '../../../ui/views/raft/manager-face.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
-import { type Scene, sceneOf } from '../../../ui/views/scheduler/scene.ts';
+import { type SchedulerScene, sceneOf } from '../../../ui/views/scheduler/scene.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { networkOf } from '../../fixtures/ui/network.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
@@ -46,13 +46,16 @@ const onCard = ({ name, line, belief }: ColumnNode): DrawnNode => ({
   name,
   words: [...phrases(line.wordings[0]!), belief?.wordings[0]],
 });
-const onColumns = ({ nodes, pending }: Pick<Scene, 'pending'> & { nodes: { tiles: DrawnTask[] }[] }): DrawnTask[] => [
+const onColumns = ({
+  nodes,
+  pending,
+}: Pick<SchedulerScene, 'pending'> & { nodes: { tiles: DrawnTask[] }[] }): DrawnTask[] => [
   ...nodes.flatMap(({ tiles }) => tiles),
   ...pending,
 ];
 
 const UNDECIDED = { subject: null, placement: null, decisions: [], isChosen: false, isPast: false };
-const schedulerScene = (snapshot: Snapshot): Scene => sceneOf(snapshot, snapshot, UNDECIDED, {});
+const schedulerScene = (snapshot: Snapshot): SchedulerScene => sceneOf(snapshot, snapshot, UNDECIDED, {});
 const applicationTiles = (snapshot: Snapshot) => diagramOf(snapshot, '').shown.flatMap(({ tiles }) => tiles);
 const inspected = (snapshot: Snapshot, ref: ObjectRef): Summary => summaryOf(snapshot, inspect(snapshot, [], ref));
 
@@ -180,7 +183,7 @@ test.each(SEEDS)('seed %i', async (seed) => {
   const { player } = await CaptionReader.of(scenarioNamed(played[0]!));
   const play = async (move: string): Promise<void> => {
     played.push(move);
-    await player.play(moveOf(move.replace(/^(node\d+): (.*)/, "$1: timeout 2 sh -c '$2' 2>&1 || true")));
+    await player.play(parseMove(move.replace(/^(node\d+): (.*)/, "$1: timeout 2 sh -c '$2' 2>&1 || true")));
     for (const seconds of [0.1, 1, pick([4, 10, 30])]) {
       played.push(String(seconds));
       await player.pass(seconds);

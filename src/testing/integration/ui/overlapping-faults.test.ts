@@ -2,7 +2,7 @@
 /** Breaks two or three things at once, and checks the caption that the page would show in every second that follows. */
 import { expect } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { liveContainers } from '../../../protocol/really-running.ts';
 import { showsCount } from '../../../ui/features/caption/caption-controls.ts';
 import { captionOf } from '../../../ui/features/caption/caption-text.ts';
@@ -39,13 +39,13 @@ testEvery(17, SEEDS)('seed %i: the caption omits no fault, and its causes are in
   const reader = await CaptionReader.of(scenarioNamed(scenario));
   const { player } = reader;
   const checker = new NarrationChecker(player.world);
-  await player.play(moveOf('visitors 2'));
+  await player.play(parseMove('visitors 2'));
   await player.pass(20);
   const faults = [];
   const omissions = new Set();
   for (const gap of gaps) {
     faults.push(next(player.world.snapshot()));
-    await player.play(moveOf(faults.at(-1).move));
+    await player.play(parseMove(faults.at(-1).move));
     for (let left = gap; left > 0; left--) {
       await player.pass(Math.min(left, 1));
       checker.look();

@@ -2,7 +2,7 @@
 /** Checks the claims of the Services column, the tiles, the partitions and the arrows against the engine, under random faults. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { streamAt } from '../../../engine/kernel/random.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { dockerRemark, statusIn } from '../../../ui/state/service-status.ts';
@@ -42,7 +42,7 @@ test.each(SEEDS)('seed %i', async (seed) => {
   const played: string[] = [];
   const look = (): Snapshot => ({ ...player.world.snapshot(), ...reader.verdict });
   const run = async (host: string, command: string): Promise<string> =>
-    (await player.play(moveOf(`${host}: timeout 2 sh -c '${command}' 2>&1 || true`))).screen.join('\n');
+    (await player.play(parseMove(`${host}: timeout 2 sh -c '${command}' 2>&1 || true`))).screen.join('\n');
 
   for (let step = 0; step < 4; step++) {
     const first = random.int(5);
@@ -51,9 +51,9 @@ test.each(SEEDS)('seed %i', async (seed) => {
     const [, host, command] = /^(node\d): (.*)/.exec(move) ?? [];
     const { power, cable, daemon, troubles } = look().machines.find(({ name }) => name === (host ?? n))!;
     if (host) await (power && run(host, command!));
-    else if (!power) await player.play(moveOf(`!power-on ${n}`));
-    else if (!cable) await player.play(moveOf(`!cable-mend ${n}`));
-    else if (daemon === 'running' && !troubles?.paused) await player.play(moveOf(move));
+    else if (!power) await player.play(parseMove(`!power-on ${n}`));
+    else if (!cable) await player.play(parseMove(`!cable-mend ${n}`));
+    else if (daemon === 'running' && !troubles?.paused) await player.play(parseMove(move));
     const pause = [1, 8, 30][random.int(3)]!;
     played.push(`${move}; ${pause}`);
     await player.pass(pause);

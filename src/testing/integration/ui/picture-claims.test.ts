@@ -183,7 +183,7 @@ test.each([
 test('a worker that looks for another manager has no countdown, and a frozen leader does not report', async () => {
   const rows = heartbeatRows(await after('first-swarm', '!power-off node3; 6'), [], 0);
   expect(rows.filter(({ grace }) => grace).map(({ machine }) => machine)).toEqual(['node3']);
-  expect(heartbeatRows(await after('first-swarm', '!daemon-pause node1; 70'), [], 0)[0]!.isOwn).toBe(false);
+  expect(heartbeatRows(await after('first-swarm', '!daemon-pause node1; 70'), [], 0)[0]!.reportsToSelf).toBe(false);
 });
 
 test.each([

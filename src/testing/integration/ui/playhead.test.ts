@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { resolveFault } from '../../../course/format/fault-text.ts';
-import { moveOf, withRoles } from '../../../course/format/move.ts';
+import { parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import { sceneMoves } from '../../../course/talks/scene.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { marksAt } from '../../../ui/views/canvas/marks/mark.ts';
@@ -30,7 +30,7 @@ async function perform(start, steps, wait) {
   viewer.frameMs = 100;
   for (const moves of steps) {
     const before = viewer.snapshot;
-    for (const move of moves.map((one) => withRoles(one, before))) {
+    for (const move of moves.map((one) => resolveHostPlaceholders(one, before))) {
       if (move.kind === 'wait') await wait(viewer, viewer.snapshot.now + Math.round(move.seconds * 1e6));
       else if (move.kind === 'clients')
         await viewer.call({ call: 'load-start', order: ambientOrder(move.perSecond, undefined, move.visitors) });
@@ -111,7 +111,7 @@ test('after the leader is killed', async () => {
 });
 
 test.each(shippedScenes())('in the scene $id', { tags: ['long'] }, async ({ start, setup = [], steps }) => {
-  const prepared = setup.map((text) => [{ ...moveOf(text), isSetup: true }]);
+  const prepared = setup.map((text) => [{ ...parseMove(text), isSetup: true }]);
   await expectOnePicture(start, [...prepared, ...steps.map(sceneMoves), [wait(2)]]);
 });
 

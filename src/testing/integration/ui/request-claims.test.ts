@@ -2,14 +2,14 @@
 /** Checks the Network view's claims against the hosts' own state under random faults, also for requests from before the latest fault. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { ImpossibleMove } from '../../../course/trials/move-player.ts';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { Random, seedStream } from '../../../engine/kernel/random.ts';
 import { publishedPorts } from '../../../ui/views/canvas/request/published-ports.ts';
 import { routeText } from '../../../ui/views/canvas/request/route-text.ts';
-import { invitation } from '../../../ui/views/network/invitation.ts';
+import { emptyStateText } from '../../../ui/views/network/empty-state-text.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 
 const SETUP = [
@@ -66,7 +66,7 @@ function claimsAbout(world: Cluster): [RegExp, (...parts: string[]) => boolean][
 test('the sentences about requests hold under random faults', async () => {
   const start = await LessonPlayer.begin({ start: scenarioNamed('first-swarm') });
   start.setClientRate(0);
-  for (const move of SETUP) await start.play(moveOf(move));
+  for (const move of SETUP) await start.play(parseMove(move));
   const checked = new Set<string>();
   for (let seed = 1; seed <= 8; seed++) {
     const [player, rng] = [start.fork(), new Random(seedStream(seed, 'faults'))];
@@ -77,10 +77,10 @@ test('the sentences about requests hold under random faults', async () => {
         .replaceAll('NODE', `node${3 + rng.int(3)}`),
     );
     for (const round of moves) {
-      for (const move of round.split('\n')) await player.play(moveOf(move)).catch(skipImpossible);
+      for (const move of round.split('\n')) await player.play(parseMove(move)).catch(skipImpossible);
       const snapshot = player.world.snapshot();
       const texts = snapshot.network!.flows.map((flow) => routeText(snapshot, routeOf(snapshot, flow)).explanation);
-      texts.push(invitation(snapshot, publishedPorts(snapshot, snapshot.services)[0], false, true).lead);
+      texts.push(emptyStateText(snapshot, publishedPorts(snapshot, snapshot.services)[0], false, true).lead);
       for (const [claim, holds] of claimsAbout(player.world))
         for (const text of texts) {
           const match = claim.exec(text.replace(/At that time: .*/, ''));

@@ -2,14 +2,14 @@
 /** The Network view's sentences stay true beside several faults, and after the fault behind a request is gone. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { publishedPorts } from '../../../ui/views/canvas/request/published-ports.ts';
 import { routeText } from '../../../ui/views/canvas/request/route-text.ts';
+import { emptyStateText } from '../../../ui/views/network/empty-state-text.ts';
 import { examplesFor } from '../../../ui/views/network/examples.ts';
 import { gapSentences, membershipSentences } from '../../../ui/views/network/gossip-text.ts';
-import { invitation } from '../../../ui/views/network/invitation.ts';
 import { newestFirst } from '../../../ui/views/network/shown-request.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { docker } from '../../fixtures/ui/sentence-cases.ts';
@@ -18,7 +18,7 @@ import { docker } from '../../fixtures/ui/sentence-cases.ts';
 async function after(moves: readonly string[]): Promise<Snapshot> {
   const player = await LessonPlayer.begin({ start: scenarioNamed('first-swarm') });
   player.setClientRate(0);
-  for (const move of moves) await player.play(moveOf(move));
+  for (const move of moves) await player.play(parseMove(move));
   return player.world.snapshot();
 }
 
@@ -164,7 +164,7 @@ test.each<[string, string[], string]>([
   ],
 ])('the invitation when %s', async (_name, moves, lead) => {
   const snapshot = await after(moves);
-  expect(invitation(snapshot, publishedPorts(snapshot, snapshot.services)[0], false, true).lead).toBe(lead);
+  expect(emptyStateText(snapshot, publishedPorts(snapshot, snapshot.services)[0], false, true).lead).toBe(lead);
 });
 
 test('the examples avoid nodes that cannot run their tasks, and ports that are closed', async () => {
@@ -195,7 +195,7 @@ test.each(['first-swarm', 'microservices'])(
 test('a server error is not told as a plain answer', async () => {
   const player = await LessonPlayer.begin({ start: scenarioNamed('voting-app') });
   for (const move of [docker('service scale -d redis=0'), 'wait 10', curl('-d vote=a localhost')])
-    await player.play(moveOf(move));
+    await player.play(parseMove(move));
   const snapshot = player.world.snapshot();
   expect(routeText(snapshot, routeOf(snapshot, newestFirst(snapshot.network!.flows)[0]!)).lead).toMatch(/error 500/);
 });

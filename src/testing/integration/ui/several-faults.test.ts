@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { dropText } from '../../../ui/views/canvas/request/route-text.ts';
 import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
 import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
@@ -16,7 +16,7 @@ import { modelOf } from '../../fixtures/ui/overview.ts';
 /** Plays moves on three managers and two workers with six tasks of `web`. node1 leads. */
 async function play(...moves: string[]) {
   const player = await LessonPlayer.begin({ start: scenarioNamed('first-swarm') });
-  for (const move of moves) await player.play(moveOf(move));
+  for (const move of moves) await player.play(parseMove(move));
   const reader = readInspector(player.world);
   const { snapshot } = reader;
   return {
@@ -240,7 +240,7 @@ test('requests to a removed service have not failed for as long as their callerâ
   const player = await LessonPlayer.begin({ start: scenarioNamed('voting-app') });
   const moves = ['service scale -d db=0', 90, 'service scale -d db=1', 'service rm redis', 45];
   for (const move of moves)
-    await player.play(moveOf(typeof move === 'number' ? `wait ${move}` : `node1: docker ${move}`));
+    await player.play(parseMove(typeof move === 'number' ? `wait ${move}` : `node1: docker ${move}`));
   const { findings, now } = readInspector(player.world).snapshot;
   const { since } = findings.find(({ code, figures }) => code === 'requests-failing' && figures.target === 'redis');
   expect((now - since) / 1e6).toBeLessThan(46);
@@ -254,7 +254,7 @@ test('an update that was rolled back long ago is not the beginning of a later sh
     '!cable-cut node2',
     'wait 26',
   ];
-  for (const move of moves) await player.play(moveOf(move));
+  for (const move of moves) await player.play(parseMove(move));
   const { snapshot, why } = readInspector(player.world);
   const { since, subject } = snapshot.findings.find(
     ({ code, subject }) => code === 'tasks-missing' && subject.name === 'blogstack_app',

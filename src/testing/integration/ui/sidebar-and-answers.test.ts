@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { ruleOf } from '../../../ui/narration/rules.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
@@ -14,7 +14,7 @@ import { docker } from '../../fixtures/ui/sentence-cases.ts';
 
 async function play(...moves: string[]) {
   const player = await LessonPlayer.begin({ start: scenarioNamed('first-swarm') });
-  for (const move of moves) await player.play(moveOf(move));
+  for (const move of moves) await player.play(parseMove(move));
   const reader = readInspector(player.world);
   const { snapshot, events } = reader;
   return {

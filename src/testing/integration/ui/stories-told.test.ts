@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { lessonScenario } from '../../../content/scenarios/lesson-scenario.ts';
 import { scenarioNamed, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
-import { wordsOf } from '../../../diagnosis/findings/finding-words.ts';
+import { findingTextOf } from '../../../diagnosis/findings/finding-words.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
 import { testEvery } from '../../fixtures/sample.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
@@ -442,7 +442,7 @@ test('a manager that a forced new cluster has dropped is no follower until it is
 test('in a split brain, the nodes of the other swarm are not called cut off from the managers', async () => {
   const reader = await play('!partition node3', 'wait 30', 'node3: docker swarm init --force-new-cluster', 'wait 50');
   const { findings } = reader.verdict;
-  const said = findings.map((finding) => Object.values(wordsOf(finding, findings)).join(' ')).join('\n');
+  const said = findings.map((finding) => Object.values(findingTextOf(finding, findings)).join(' ')).join('\n');
   expect(said).toContain('node4 is marked Down. It works in the other swarm, which node1 leads.');
   expect(said).not.toMatch(/has cut off|out of the managers/);
   const verdicts = cutsOf(reader.player.world.snapshot()).partitions.map(({ verdict }) => verdict);
@@ -504,7 +504,7 @@ test('the list agrees with the caption at the moment of an election', async () =
   for (let left = 20_000; left > 0 && !reader.caption.includes('is the new leader'); left--)
     world.advance(world.now + 500);
   const { findings } = reader.verdict;
-  const symptoms = findings.map((finding) => wordsOf(finding, findings).symptom);
+  const symptoms = findings.map((finding) => findingTextOf(finding, findings).symptom);
   expect(symptoms).toContain('node2 has won the election, and is taking over.');
 });
 

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import { blaming } from '../../../ui/views/canvas/failing-services.ts';
-import { isOvertaken } from '../../../ui/views/network/overtaken.ts';
+import { hasPathFailedSince } from '../../../ui/views/network/failed-path.ts';
 import { NetworkWorld, outside } from '../../fixtures/network-world.ts';
 import { networkOf } from '../../fixtures/ui/network.ts';
 import { connect } from '../../saved-work/page-calls.ts';
@@ -47,7 +47,7 @@ test('only a failure on its path overtakes a request', () => {
   world.service('web', { publish: ['8080:80'], constraints: ['node.hostname==node3'] });
   world.ask(outside, 'node1', 8080);
   const snapshot = world.cluster.snapshot();
-  const overtakes = (changes) => isOvertaken({ ...snapshot, ...changes }, routeOf(snapshot, world.last));
+  const overtakes = (changes) => hasPathFailedSince({ ...snapshot, ...changes }, routeOf(snapshot, world.last));
   const off = (name) => ({ machines: snapshot.machines.map((one) => ({ ...one, power: one.name !== name })) });
   const cut = (to) => ({ links: [{ from: 'node1', to, cut: true }] });
   expect([off('node1'), off('node3'), cut('node3')].map(overtakes)).toEqual([true, true, true]);

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { stateVerdict } from '../../../course/goals/state-checks.ts';
 import { requestQuestion } from '../../../diagnosis/why/questions/questions.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
@@ -20,7 +20,7 @@ const play = (...moves: string[]) => playOn('first-swarm', ...moves);
 
 async function playOn(scenario: string, ...moves: string[]) {
   const player = await LessonPlayer.begin({ start: scenarioNamed(scenario) });
-  for (const move of moves) await player.play(moveOf(move));
+  for (const move of moves) await player.play(parseMove(move));
   const reader = readInspector(player.world);
   const { snapshot, events } = reader;
   return {

@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../course/format/move.ts';
+import { parseMove } from '../../../course/format/move.ts';
 import { milestonesOf } from '../../../ui/features/timeline/milestones.ts';
 import { namesOf } from '../../../ui/narration/event-subjects.ts';
 import { slotLanes } from '../../../ui/views/scheduler/slot-lanes.ts';
@@ -12,7 +12,7 @@ import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
 
 async function play(scenario, ...moves) {
   const player = await LessonPlayer.begin({ start: scenarioNamed(scenario) });
-  for (const move of moves) await player.play(moveOf(move));
+  for (const move of moves) await player.play(parseMove(move));
   const { snapshot, events, sentence } = readInspector(player.world);
   return {
     log: events.map(sentence).join('\n'),

@@ -1,6 +1,6 @@
 /** Drives the diagnosis as the page does. No other checker may import it, so that none can share a mistake with it. */
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
-import type { Topic } from '../../../diagnosis/caption/moment.ts';
+import type { CaptionTopic } from '../../../diagnosis/caption/caption-input.ts';
 import { Diagnosis } from '../../../diagnosis/diagnosis.ts';
 import { stepSpan } from '../../../diagnosis/stories/step-span.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
@@ -42,7 +42,7 @@ export class Narrator {
   }
 }
 
-function nameOf(topic: Topic): string {
+function nameOf(topic: CaptionTopic): string {
   if (topic.is === 'story')
     return `the ${topic.story.phase.is === 'recap' ? 'recap' : 'story'} of event ${topic.story.trigger}`;
   if (topic.is !== 'finding') return topic.is;

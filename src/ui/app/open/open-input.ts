@@ -2,11 +2,11 @@
 import { t } from '@lingui/core/macro';
 import {
   bareJson,
+  type ContentKind,
   excessivePageCount,
   isMarkdownName,
   isTutorial,
   isYamlName,
-  type Kind,
   type Recognised,
   recognise,
   recogniseFolder,
@@ -31,7 +31,7 @@ import { openLink } from './open-link.ts';
 const MAX_MEGABYTES = 100;
 /** No reader accepts more than this, except those of `LARGE_KINDS`, which the start of a file reveals. */
 const USUAL_MEGABYTES = 20;
-const LARGE_KINDS: readonly Kind[] = ['cluster', 'link', 'cast'];
+const LARGE_KINDS: readonly ContentKind[] = ['cluster', 'link', 'cast'];
 const HEAD_BYTES = 4096;
 const MAX_FETCHED_BYTES = 4_000_000;
 

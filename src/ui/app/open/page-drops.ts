@@ -1,5 +1,5 @@
 /** Opens what is dropped or pasted on the page, unless something on it has taken that: a terminal, an editor or a field. */
-import { isTutorial, type Kind, recognise } from '../../../course/opening/recognise.ts';
+import { type ContentKind, isTutorial, recognise } from '../../../course/opening/recognise.ts';
 import { retrying } from '../../../lib/retry.ts';
 import { TEXT_FIELDS } from '../../actions/typing.ts';
 import { droppedIn } from '../../components/chosen-files.ts';
@@ -7,7 +7,7 @@ import { hasCapability } from '../../state/capabilities.ts';
 import { useDialog } from '../../state/dialog.ts';
 
 /** Outside a dialog a paste goes to the terminal, where a command may be waiting for a stack file or an address. */
-const NOT_FOR_A_SHELL: readonly Kind[] = ['cluster', 'cast', 'talk', 'assignment', 'results', 'progress'];
+const NOT_FOR_A_SHELL: readonly ContentKind[] = ['cluster', 'cast', 'talk', 'assignment', 'results', 'progress'];
 
 const load = () => retrying(() => import('./open-input.ts'));
 
@@ -20,7 +20,7 @@ function onPaste(event: ClipboardEvent): void {
   const isIn = (selector: string): boolean =>
     event.target instanceof Element && event.target.closest(selector) !== null;
   if (!isAccepting() || (isIn(TEXT_FIELDS) && !isIn('.xterm'))) return;
-  const isForOpen = (kind: Kind): boolean =>
+  const isForOpen = (kind: ContentKind): boolean =>
     useDialog.getState().dialog !== null || NOT_FOR_A_SHELL.includes(kind) || (kind === 'link' && /#[sa]=/.test(text));
   if (!isTutorial(text) && !recognise(text).some(isForOpen)) return;
   event.preventDefault();

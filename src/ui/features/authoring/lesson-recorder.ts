@@ -7,9 +7,9 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Check } from '../../../course/format/check.ts';
-import { portableFault } from '../../../course/format/fault-text.ts';
+import { toLessonFault } from '../../../course/format/fault-text.ts';
 import type { Goal, Lesson, Step } from '../../../course/format/lesson.ts';
-import { asForm, markdownOf } from '../../../course/format/lesson-formats.ts';
+import { markdownOf, toEditorForm } from '../../../course/format/lesson-formats.ts';
 import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
 import { joinTokens } from '../../../course/format/move.ts';
 import { proposeGoals } from '../../../course/goals/propose-goals.ts';
@@ -96,7 +96,7 @@ export async function recordLesson(start: Start | null): Promise<void> {
 export function editUserLesson(id: string): void {
   const lesson = useUserLessons.getState().lessons.find((one) => one.id === id);
   if (!lesson) return;
-  const form = asForm(lesson);
+  const form = toEditorForm(lesson);
   open(form ? { ...form, steps: form.steps.map(withSolutionAsButtons) } : lesson, false);
 }
 
@@ -300,7 +300,7 @@ onFaultCaused((fault: Fault) => {
   const { snapshot } = useCluster.getState();
   if (!isRecordingNow() || !snapshot) return;
   const waited = takeWait();
-  const text = writeFault(portableFault(fault, snapshot));
+  const text = writeFault(toLessonFault(fault, snapshot));
   written = written.then(() => record(text && `!${text}`, fault.kind, waited));
 });
 

@@ -1,11 +1,11 @@
 /** The one function that makes the caption. It is pure: the page, its exports and the tests give it a moment and a reader. */
 
 import { type CaptionChoice, chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
+import type { CaptionInput, CaptionTopic } from '../../../diagnosis/caption/caption-input.ts';
 import { describeFinding } from '../../../diagnosis/caption/finding-caption.ts';
-import type { Moment, Topic } from '../../../diagnosis/caption/moment.ts';
 import { withSecondLine } from '../../../diagnosis/caption/second-line.ts';
 import { describeStory } from '../../../diagnosis/stories/story-words.ts';
-import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
+import { type CaptionText, captionLines } from '../../../diagnosis/words/wording.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { FailureReport } from '../../../protocol/failure-test.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -25,13 +25,13 @@ export interface Reader extends Outlook {
   hasMoves: boolean;
   followed: Followed | null;
   report: FailureReport | null;
-  stepBeganAt: Moment['stepBeganAt'];
+  stepBeganAt: CaptionInput['stepBeganAt'];
   /** Returns an event, if the page still has it. */
   eventWithId(id: EventId): TraceEvent | undefined;
 }
 
 export interface Caption extends CaptionText, Partial<Pick<CaptionChoice, 'offer'>>, Pick<CaptionChoice, 'story'> {
-  topic: Topic['is'];
+  topic: CaptionTopic['is'];
   /** The ids of the findings that it covers. The count of problems stands for the others. */
   told: readonly string[];
 }
@@ -40,23 +40,27 @@ export function captionOf(snapshot: Snapshot, reader: Reader): Caption {
   const { followed, report, stepBeganAt } = reader;
   const choice = chooseCaption({ ...snapshot, isFollowing: followed !== null, reportAt: report?.at, stepBeganAt });
   const { topic, story, offer, told } = choice;
-  const words = WORDS[topic.is] as Words<Topic['is']>;
+  const words = WORDS[topic.is] as Words<CaptionTopic['is']>;
   const text = withSecondLine(words(topic, snapshot, reader), choice, snapshot.findings ?? []);
   return { ...text, topic: topic.is, story, offer, told };
 }
 
-type Words<Name extends Topic['is']> = (topic: Topic & { is: Name }, snapshot: Snapshot, reader: Reader) => CaptionText;
+type Words<Name extends CaptionTopic['is']> = (
+  topic: CaptionTopic & { is: Name },
+  snapshot: Snapshot,
+  reader: Reader,
+) => CaptionText;
 
-const WORDS: { [Name in Topic['is']]: Words<Name> } = {
+const WORDS: { [Name in CaptionTopic['is']]: Words<Name> } = {
   'held-messages': (_, snapshot, { view, hasMoves, isPlaying }) =>
     describeHold(snapshot, view === 'raft' && hasMoves, isPlaying),
   'followed-request': (_, snapshot, { followed }) => stepCaption(followed!, snapshot),
   request: ({ request }, snapshot) => typedCaption(request, snapshot),
   story: ({ story }, _, reader) => ({ ...storyText(story, reader), why: subjectOf(currentOf(story)) }),
   finding: ({ finding }, { findings }) => describeFinding(finding, findings!),
-  report: (_, __, { report }) => say(report!.headline, report!.lead),
+  report: (_, __, { report }) => captionLines(report!.headline, report!.lead),
   healthy: (_, snapshot, reader) => describeHealthy(snapshot, reader),
-  nothing: () => say(''),
+  nothing: () => captionLines(''),
 };
 
 /** While virtual time plays, a step leaves time for only its first sentence. A real swarm cannot be paused to read on. */

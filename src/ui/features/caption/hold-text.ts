@@ -1,6 +1,6 @@
 /** The caption's text while Raft messages are held. */
 import { plural, t } from '@lingui/core/macro';
-import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
+import { type CaptionText, captionLines } from '../../../diagnosis/words/wording.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 
 export const pendingCount = ({ messages }: Snapshot): number => messages.filter(({ isPending }) => isPending).length;
@@ -8,8 +8,8 @@ export const pendingCount = ({ messages }: Snapshot): number => messages.filter(
 /** `canMove`: the reader has the buttons that deliver and drop messages. */
 export function describeHold(snapshot: Snapshot, canMove: boolean, isPlaying: boolean): CaptionText {
   return canMove
-    ? say(t`You are the network.`, nextMoveText(pendingCount(snapshot), snapshot.machines, isPlaying))
-    : say(t`Raft messages are held.`, t`No change is committed until they are delivered.`);
+    ? captionLines(t`You are the network.`, nextMoveText(pendingCount(snapshot), snapshot.machines, isPlaying))
+    : captionLines(t`Raft messages are held.`, t`No change is committed until they are delivered.`);
 }
 
 function nextMoveText(count: number, machines: readonly MachineView[], isPlaying: boolean): string {

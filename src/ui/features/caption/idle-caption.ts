@@ -5,7 +5,7 @@ import { shallow } from 'zustand/shallow';
 import { i18n } from '#i18n';
 import { isIntroduced } from '../../../diagnosis/words/introduced-terms.ts';
 import { toleranceText } from '../../../diagnosis/words/tolerance.ts';
-import { type CaptionText, code, say } from '../../../diagnosis/words/wording.ts';
+import { type CaptionText, captionLines, code } from '../../../diagnosis/words/wording.ts';
 import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
@@ -38,8 +38,8 @@ export function describeHealthy(cluster: Cluster, { view, invites, isWatched, is
 
 function describeIncident({ nodes }: Cluster, view: ViewId): CaptionText {
   const advice = t`Find the cause in the terminal.`;
-  if (view !== 'cluster') return say(advice);
-  return say(
+  if (view !== 'cluster') return captionLines(advice);
+  return captionLines(
     nodes.length > 0 ? t`The picture shows only what the managers last reported.` : t`No manager reports anything.`,
     advice,
   );
@@ -61,32 +61,36 @@ function describeFormation(cluster: Cluster, reach: Reachability, invites: boole
   const { machines, nodes } = cluster;
   const isListed = (name: string): boolean => reach.leader === null || nodes.some(({ machine }) => machine === name);
   const locked = machines.find(({ name, swarm, power }) => power && swarm === 'locked' && isListed(name))?.name;
-  if (locked) return say(t`${locked} is locked.`, t`It rejoins the swarm when you run \`docker swarm unlock\` on it.`);
+  if (locked)
+    return captionLines(t`${locked} is locked.`, t`It rejoins the swarm when you run \`docker swarm unlock\` on it.`);
   const first = machines.find((machine) => !isLaptop(machine) || reach.total > 0);
   if (!first && machines.length > 0) {
     const command = code('docker-machine create m1');
-    return say(t`There are no machines yet.`, invites ? t`Create one: ${command}` : '');
+    return captionLines(t`There are no machines yet.`, invites ? t`Create one: ${command}` : '');
   }
-  if (!first) return say(t`This cluster has no nodes.`, invites ? t`Add a node to begin.` : '');
+  if (!first) return captionLines(t`This cluster has no nodes.`, invites ? t`Add a node to begin.` : '');
   if (reach.total === 0) {
     const host = machines.find((one) => !isLaptop(one) && one.power && one.daemon === 'running');
     const command = code(`docker swarm init --advertise-addr ${host?.address}`);
     const node = host?.name;
-    return say(t`There is no swarm yet.`, invites && node ? t`Create one on ${node}: ${command}` : '');
+    return captionLines(t`There is no swarm yet.`, invites && node ? t`Create one on ${node}: ${command}` : '');
   }
-  return reach.leader === null ? say(t`The swarm is starting.`) : null;
+  return reach.leader === null ? captionLines(t`The swarm is starting.`) : null;
 }
 
 function describeUnknownNodes({ nodes }: Cluster): CaptionText | null {
   // A single Unknown node is usually one that is just joining.
   if (nodes.filter(({ state }) => state === 'unknown').length < 2) return null;
-  return say(t`Some nodes are Unknown.`, t`A new leader treats every node as Unknown until it has heard from it.`);
+  return captionLines(
+    t`Some nodes are Unknown.`,
+    t`A new leader treats every node as Unknown until it has heard from it.`,
+  );
 }
 
 function describeRaft({ quorum }: Cluster, reach: Reachability): CaptionText {
   const leader = reach.leader ?? '';
   const term = quorum?.term ?? 0;
-  return say(
+  return captionLines(
     term > 0 && isIntroduced('term') ? t`${leader} is the leader in term ${term}.` : t`${leader} is the leader.`,
     toleranceText({ ...reach, reachable: reach.group.length }),
   );
@@ -96,7 +100,7 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId, isWa
   if (services.length === 0) return null;
   const count = services.length;
   if (view === 'application')
-    return say(
+    return captionLines(
       plural(count, { one: 'The application has one service.', other: 'The application has # services.' }),
       isWatched
         ? t`Services on the same network can reach each other by name.`
@@ -105,7 +109,7 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId, isWa
   if (view === 'orchestration') {
     const tasks = services.reduce((sum, { running }) => sum + running, 0);
     const eligible = nodes.filter(({ state, availability }) => state === 'ready' && availability === 'active').length;
-    return say(
+    return captionLines(
       plural(tasks, {
         one: 'One task is running, and none is pending.',
         other: '# tasks are running, and none is pending.',
@@ -123,22 +127,25 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId, isWa
   );
   const published = inMesh.find(({ running }) => running > 0) ?? inMesh[0];
   if (!published && services.some(({ networks = [] }) => networks.length > 0))
-    return say(
+    return captionLines(
       t`Containers on the same overlay network can call each other by name.`,
       t`That needs no published port.`,
     );
   if (!published && networks?.some(({ ingress }) => ingress) === false)
-    return say(t`The swarm has no ingress network.`, t`Without one, the routing mesh cannot publish a port.`);
+    return captionLines(t`The swarm has no ingress network.`, t`Without one, the routing mesh cannot publish a port.`);
   if (!published)
-    return say(t`No service uses the routing mesh.`, t`Publish a port, and every node accepts requests for it.`);
+    return captionLines(
+      t`No service uses the routing mesh.`,
+      t`Publish a port, and every node accepts requests for it.`,
+    );
   const { published: number, protocol } = published.port;
   const [service, port] = [published.name, protocol === 'tcp' ? String(number) : `${number}/${protocol}`];
   if (published.running === 0)
-    return say(
+    return captionLines(
       t`${service} publishes port ${port}, but has no running task.`,
       t`No node accepts that port until one runs.`,
     );
-  return say(
+  return captionLines(
     t`Every node accepts port ${port}.`,
     t`The routing mesh forwards each request to a task of ${service}, on whichever node it runs.`,
   );
@@ -162,11 +169,11 @@ function describePlainContainer({ machines }: Cluster): CaptionText | null {
   const [container, command] = [newest.name, code(newest.compose ? 'docker stack deploy' : 'docker service create')];
   const { state, exitCode } = newest;
   if (state !== 'running')
-    return say(
+    return captionLines(
       t`${container} on ${node} exited with code ${exitCode}.`,
       t`To see why, run \`docker logs ${container}\` there.`,
     );
-  return say(
+  return captionLines(
     t`${container} is a plain container on ${node}, which Swarm does not manage.`,
     t`For containers that Swarm spreads and replaces, use ${command}.`,
   );
@@ -180,7 +187,7 @@ function describeOverview(cluster: Cluster, invites: boolean): CaptionText {
   const count = services.length;
   const service = services[0]?.name ?? '';
   if (count === 0 && cluster.services.length > 0)
-    return say(
+    return captionLines(
       plural(size, { one: 'A swarm of one node is idle.', other: 'A swarm of # nodes is idle.' }),
       t`None of its services has a running task.`,
     );
@@ -202,16 +209,18 @@ function describeOverview(cluster: Cluster, invites: boolean): CaptionText {
   if (cluster.machines[0]?.known === 'node') {
     const source = t`It is a real swarm, shown as its managers report it.`;
     const isComplete = count > 0 && cluster.nodes.every(({ state }) => state === 'ready');
-    return isComplete ? say(t`All nodes are Ready, and no service lacks a task.`, source) : say(lead, source);
+    return isComplete
+      ? captionLines(t`All nodes are Ready, and no service lacks a task.`, source)
+      : captionLines(lead, source);
   }
-  if (!invites) return say(lead);
-  if (count === 0) return say(lead, t`Add a service to see its tasks scheduled.`);
+  if (!invites) return captionLines(lead);
+  if (count === 0) return captionLines(lead, t`Add a service to see its tasks scheduled.`);
   const worker = size >= NAMELESS_FROM && nodes.findLast(({ role }) => role === 'worker')?.machine;
-  if (worker) return say(lead, t`To kill a worker, run \`docker-machine kill ${worker}\`.`);
-  if (count > 1) return say(lead, t`The Application view shows how they connect.`);
-  if (services[0]?.restarts || services[0]?.completed !== undefined) return say(lead);
+  if (worker) return captionLines(lead, t`To kill a worker, run \`docker-machine kill ${worker}\`.`);
+  if (count > 1) return captionLines(lead, t`The Application view shows how they connect.`);
+  if (services[0]?.restarts || services[0]?.completed !== undefined) return captionLines(lead);
   const tasks = services.reduce((sum, { running }) => sum + running, 0);
-  return say(
+  return captionLines(
     lead,
     plural(tasks, {
       one: 'The leader keeps # task (container) running, but what happens when it fails?',

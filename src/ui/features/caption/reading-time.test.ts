@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest';
-import { say } from '../../../diagnosis/words/wording.ts';
+import { captionLines } from '../../../diagnosis/words/wording.ts';
 import { dueAt, linesOf } from './reading-time.ts';
 
-const first = say('node4 is powered off.', 'Voting fails, because redis.1 was on node4.');
+const first = captionLines('node4 is powered off.', 'Voting fails, because redis.1 was on node4.');
 const lines = linesOf([], first, 1000, 1);
 
 test('a line stays for 0.2 s a word', () => {
-  expect(dueAt(lines, say('node4 is marked Down.', first.rest))).toBe(1800);
-  expect(dueAt(lines, say(first.lead, 'Visits work again.'))).toBe(2400);
+  expect(dueAt(lines, captionLines('node4 is marked Down.', first.rest))).toBe(1800);
+  expect(dueAt(lines, captionLines(first.lead, 'Visits work again.'))).toBe(2400);
 });
 
 test('a line that stays keeps its time', () => {
-  const next = linesOf(lines, say('node4 is marked Down.', first.rest), 1800, 1);
+  const next = linesOf(lines, captionLines('node4 is marked Down.', first.rest), 1800, 1);
   expect(next.map(({ readAt }) => readAt)).toEqual([2600, 2400, 1000]);
 });
 
 test('an empty line gives way at once', () => {
-  expect(dueAt(linesOf([], say(first.lead), 1000, 1), first)).toBe(1000);
+  expect(dueAt(linesOf([], captionLines(first.lead), 1000, 1), first)).toBe(1000);
 });
 
 test('a long line waits at most 2.5 s, and less at a higher speed', () => {
-  const long = say('word '.repeat(30));
+  const long = captionLines('word '.repeat(30));
   expect(dueAt(linesOf([], long, 0, 1), first)).toBe(2500);
   expect(dueAt(linesOf([], long, 0, 10), first)).toBe(250);
   expect(dueAt(linesOf([], long, 0, 0.1), first)).toBe(2500);

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { useLayoutEffect, useReducer, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { say } from '../../../diagnosis/words/wording.ts';
+import { captionLines } from '../../../diagnosis/words/wording.ts';
 import { keep } from '../../../lib/keep-rows.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { useActivity } from '../../state/activity/activity.ts';
@@ -75,10 +75,10 @@ const readerOf = (state: ClusterState, settings: ReaderSettings): Reader => ({
 /** The first paint has the words for a healthy cluster alone. */
 function firstCaption({ snapshot }: ClusterState, reader: Reader): Caption {
   const caption = { topic: 'nothing', story: null, told: [] } as const;
-  if (!snapshot) return { ...caption, ...say(t`The cluster is starting.`) };
-  if (reader.stepBeganAt !== undefined) return { ...caption, ...say('') };
+  if (!snapshot) return { ...caption, ...captionLines(t`The cluster is starting.`) };
+  if (reader.stepBeganAt !== undefined) return { ...caption, ...captionLines('') };
   const hasNews = snapshot.story || snapshot.findings?.length;
-  return { ...caption, ...(hasNews ? say(t`Loading the explanation…`) : describeHealthy(snapshot, reader)) };
+  return { ...caption, ...(hasNews ? captionLines(t`Loading the explanation…`) : describeHealthy(snapshot, reader)) };
 }
 
 /** Each of these changes only by the user's action, after which the old caption need not be read to its end. */

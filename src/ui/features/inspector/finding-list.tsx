@@ -1,7 +1,7 @@
 /** The findings about the selected object, with which its Why tab begins. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { subjectOf, wordsOf } from '../../../diagnosis/findings/finding-words.ts';
+import { findingTextOf, subjectOf } from '../../../diagnosis/findings/finding-words.ts';
 import { causeOf } from '../../../diagnosis/findings/relations.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { FindingEntry } from '../../actions/finding-entry.tsx';
@@ -25,7 +25,7 @@ export function FindingList({ own, findings }: Record<'own' | 'findings', readon
               <p className="mt-1 text-body text-t2">
                 {t`Cause:`}{' '}
                 <ObjectLink to={subjectOf(cause)}>
-                  <WithCode text={wordsOf(cause, findings).symptom} />
+                  <WithCode text={findingTextOf(cause, findings).symptom} />
                 </ObjectLink>
               </p>
             )}

@@ -5,7 +5,7 @@ import { ClipboardList } from 'lucide-react';
 import type { JSX } from 'react';
 import { i18n } from '#i18n';
 import { POINTS } from '../../../course/grading/score.ts';
-import { isIncident, STEPS } from '../../../course/incidents/incident.ts';
+import { INCIDENT_STEPS, isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { well } from '../../components/surfaces.ts';
 import { useRunningHomework } from '../../player/homework/assigned-work.ts';
@@ -50,7 +50,7 @@ export function AssignedRules(): JSX.Element | null {
   const { lesson, stepIndex } = state;
   const challenge = challengeAt(state, stepIndex);
   const [worth, cost, forCause] = [POINTS.challenge, POINTS.hint.toLocaleString(i18n.locale), POINTS.question];
-  const isRepair = lesson !== null && isIncident(lesson) && stepIndex === STEPS.repair;
+  const isRepair = lesson !== null && isIncident(lesson) && stepIndex === INCIDENT_STEPS.repair;
   const isDiagnosis = challenge !== null && challenge.step !== stepIndex;
   const isOpen = challenge !== null && !isSettled(challenge.lesson, challenge.step, state);
   const grade = homework && standingOf(homework).items.find(({ id }) => id === state.assigned?.item)?.grade;

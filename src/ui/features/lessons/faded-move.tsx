@@ -100,7 +100,7 @@ export function TypedCommand({ host, command, isBusy, onReveal }: FadedProps): J
 function Task({ id, label, command }: { id: string; label: string; command: FadedCommand }): JSX.Element {
   return (
     <p id={id} className="text-body">
-      <b className="text-accent">{label}</b> <InlineText text={command.task} />
+      <b className="text-accent">{label}</b> <InlineText text={command.instruction} />
     </p>
   );
 }

@@ -84,7 +84,7 @@ function CauseDialog({ incident, onClose }: { incident: Incident; onClose: () =>
             {isRuledOut ? (
               <>
                 <b>{t`That is not the cause.`}</b>{' '}
-                <InlineText text={chosen === falseLead?.cause ? falseLead.harmless : causes[chosen].sign} />
+                <InlineText text={chosen === falseLead?.cause ? falseLead.explanation : causes[chosen].sign} />
               </>
             ) : isAssigned ? (
               t`Only your first guess can earn the point for the cause.`

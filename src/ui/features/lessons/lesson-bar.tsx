@@ -5,8 +5,8 @@ import { ChevronUp } from 'lucide-react';
 import type { JSX } from 'react';
 import { plainText } from '../../../course/format/blocks.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
-import { foulText } from '../../../course/format/puzzle-rules.ts';
-import { carriedQuestion } from '../../../course/steps/verdict.ts';
+import { violationText } from '../../../course/format/puzzle-rules.ts';
+import { carriedQuestion } from '../../../course/steps/prediction-timing.ts';
 import { Button } from '../../components/button.tsx';
 import { nextStep } from '../../player/play/lesson-state.ts';
 import { useObstacle } from '../../player/play/obstacle-store.ts';
@@ -73,6 +73,6 @@ function titleOf(state: LessonState): string {
 
 function openGoal(state: LessonState): string | undefined {
   if (visitOf(state).isDone || awaitsAnswer(state)) return undefined;
-  if (state.watched.foul) return foulText(state.watched.foul);
+  if (state.watched.foul) return violationText(state.watched.foul);
   return stepOf(state)?.goals?.find((_, index) => !state.watched.goals[index])?.say;
 }

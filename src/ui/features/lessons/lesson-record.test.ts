@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../course/format/lesson.ts';
-import { forFile } from '../../../course/grading/work.ts';
+import { redactForFile } from '../../../course/grading/work.ts';
 import { answerWith, noteCompletion, noteSolutionShown, showNextClue } from '../../player/play/lesson-record.ts';
 import { lessonToResume, lessonWithId, shownOrder } from '../../player/store/lesson-lookup.ts';
 import { awaitsAnswer, notStarted, updateVisit, useLesson, visitOf } from '../../player/store/lesson-store.ts';
@@ -123,7 +123,7 @@ describe('results', () => {
   it('travel in a progress file, and merging keeps the best score and the later attempt', () => {
     take(0, showNextClue);
     const school = readProgressFile(Buffer.from(writeProgressFile(state().progress)));
-    expect(school).toEqual({ ...state().progress, results: forFile(state().progress.results!) });
+    expect(school).toEqual({ ...state().progress, results: redactForFile(state().progress.results!) });
     useLesson.setState({ ...notStarted, progress: readProgress(null) });
     take(1);
     take(1);

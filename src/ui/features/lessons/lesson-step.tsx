@@ -6,7 +6,7 @@ import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Block } from '../../../course/format/blocks.ts';
 import { blocksOf, type Goal, type Step } from '../../../course/format/lesson.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
-import { carriedQuestion } from '../../../course/steps/verdict.ts';
+import { carriedQuestion } from '../../../course/steps/prediction-timing.ts';
 import { Button } from '../../components/button.tsx';
 import { accentNote } from '../../components/surfaces.ts';
 import { isDiagnosing } from '../../player/play/incident-state.ts';

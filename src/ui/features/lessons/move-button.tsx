@@ -3,8 +3,8 @@
 import { t } from '@lingui/core/macro';
 import { Check, Clock3, CornerDownLeft, Users, X, Zap } from 'lucide-react';
 import { type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { type Move, moveLabel, withRoles } from '../../../course/format/move.ts';
-import { fadedCommand, formOf } from '../../../course/steps/fading.ts';
+import { type Move, moveLabel, resolveHostPlaceholders } from '../../../course/format/move.ts';
+import { commandFormOf, fadedCommand } from '../../../course/steps/fading.ts';
 import { Button } from '../../components/button.tsx';
 import { CommandBlockButton } from '../../components/command-block.tsx';
 import { choice } from '../../components/control-classes.ts';
@@ -27,10 +27,12 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
   const start = useLesson((state) => visitOf(state).start) ?? useCluster.getState().snapshot;
   const isBusy = useLesson((state) => state.busy !== null);
   const [outcome, setOutcome] = useState<'new' | 'running' | Outcome>('new');
-  const move = start ? withRoles(written, start) : written;
+  const move = start ? resolveHostPlaceholders(written, start) : written;
   const faded = useMemo(() => (written.kind === 'command' ? fadedCommand(written.command) : null), [written]);
   const form = useLesson((state) =>
-    faded && state.lesson && !isOver(state) ? formOf(faded, metBefore(state.lesson.id, state.progress)) : 'button',
+    faded && state.lesson && !isOver(state)
+      ? commandFormOf(faded, metBefore(state.lesson.id, state.progress))
+      : 'button',
   );
   const isPhone = useMedia(PHONE);
   const [isRevealed, setRevealed] = useState(false);

@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { RotateCcw } from 'lucide-react';
 import type { JSX } from 'react';
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
-import { foulText } from '../../../course/format/puzzle-rules.ts';
+import { violationText } from '../../../course/format/puzzle-rules.ts';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { dangerNote } from '../../components/surfaces.ts';
@@ -22,7 +22,7 @@ export function MoveCount({ step, className }: { step: Step; className: string }
     <div role="status" className={`flex-none pt-1.5 text-small ${className}`}>
       {foul && !isDone ? (
         <div data-obstacle="" className={`space-y-1 ${dangerNote}`}>
-          <p>{foulText(foul)}</p>
+          <p>{violationText(foul)}</p>
           <Button data-destructive size="small" icon={RotateCcw} {...singlePress} onClick={() => void beginStepAgain()}>
             {t`Restart the step`}
           </Button>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { paths } from '../../../course/outline.ts';
-import { fadedCommand, formOf } from '../../../course/steps/fading.ts';
+import { commandFormOf, fadedCommand } from '../../../course/steps/fading.ts';
 import { essentials, requiredLessons, summaries } from '../../player/store/course.ts';
 import { readProgress } from '../../player/store/progress.ts';
 import { lessonToContinue, standingIn, statusOf } from '../../player/store/standing.ts';
@@ -45,5 +45,5 @@ it.each([
   ['blog', 'docker stack deploy -c a.yml a', 'gaps'],
   ['voting-stack', 'docker stack deploy -c a.yml a', 'typed'],
 ])('with only Essentials done before %s, `%s` has the form %s', (id, command, form) => {
-  expect(formOf(fadedCommand(command)!, metBefore(id, after(ids.slice(0, ids.indexOf(id)))))).toBe(form);
+  expect(commandFormOf(fadedCommand(command)!, metBefore(id, after(ids.slice(0, ids.indexOf(id)))))).toBe(form);
 });

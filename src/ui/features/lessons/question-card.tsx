@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { CircleCheck, CircleX, Square, SquareCheck } from 'lucide-react';
 import { type JSX, useId, useState } from 'react';
-import { type Prediction, rightAnswers } from '../../../course/format/lesson.ts';
+import { correctAnswers, type Prediction } from '../../../course/format/lesson.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { isRight } from '../../../course/grading/score.ts';
 import { Button } from '../../components/button.tsx';
@@ -26,7 +26,7 @@ export interface QuestionCardProps {
 export function QuestionCard({ label, predict, order, answer, phase, onAnswer }: QuestionCardProps): JSX.Element {
   const question = useId();
   const [ticked, setTicked] = useState<readonly number[]>([]);
-  const rights = rightAnswers(predict);
+  const rights = correctAnswers(predict);
   const [isOpen, isJudged, hasSeveral] = [phase === 'open', phase === 'judged', rights.length > 1];
   const choose = (index: number): void => {
     if (!hasSeveral) onAnswer([index]);
@@ -95,7 +95,7 @@ function Answer({ text }: { text: string }): JSX.Element {
 
 export function AnswerFeedback({ predict, answer }: Pick<QuestionCardProps, 'predict' | 'answer'>): JSX.Element {
   const { answers, feedback, because } = predict;
-  const rights = rightAnswers(predict);
+  const rights = correctAnswers(predict);
   if (!answer) return <InlineText text={because} />;
   const verdict = <b>{isRight(predict, answer) ? t`Correct.` : t`Not quite.`} </b>;
   if (rights.length === 1 || !feedback || isRight(predict, answer))

@@ -5,7 +5,7 @@ import { Circle, CircleCheck, CircleDashed, CircleX, FastForward, RotateCcw } fr
 import { type JSX, useId } from 'react';
 import { isInvariant } from '../../../course/format/check.ts';
 import { buttonsOf, type Goal } from '../../../course/format/lesson.ts';
-import { goalsTellOutcome } from '../../../course/steps/verdict.ts';
+import { goalsRevealAnswer } from '../../../course/steps/prediction-timing.ts';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { skipTime } from '../../player/play/lesson-moves.ts';
@@ -18,7 +18,7 @@ import { Proof } from './step-proof.tsx';
 /** Returns true while the goals would give a prediction away. A learner who has made a mistake needs them all the same. */
 function withholdsGoals(state: LessonState): boolean {
   const step = stepOf(state);
-  if (!step || !goalsTellOutcome(step) || isWatched(state)) return false;
+  if (!step || !goalsRevealAnswer(step) || isWatched(state)) return false;
   const { hint, broken, seen = [] } = state.watched;
   // Between two buttons, a goal has a note although nothing is wrong.
   const hasMissed = buttonsOf(step).length === 1 && seen.some(Boolean);

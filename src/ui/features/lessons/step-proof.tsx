@@ -4,8 +4,8 @@ import { t } from '@lingui/core/macro';
 import { Zap } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import type { Goal } from '../../../course/format/lesson.ts';
-import { withRoles } from '../../../course/format/move.ts';
-import { proofOf } from '../../../course/goals/proof.ts';
+import { resolveHostPlaceholders } from '../../../course/format/move.ts';
+import { testedFailureOf } from '../../../course/goals/tested-failure.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { latestSnapshot, performAll } from '../../player/play/lesson-moves.ts';
@@ -14,14 +14,14 @@ import { duringActivity } from '../../state/activity/switching.ts';
 
 export function Proof({ goals }: { goals: readonly Goal[] }): JSX.Element | null {
   const [wasShown, setShown] = useState(false);
-  const moves = proofOf(goals);
+  const moves = testedFailureOf(goals);
   if (moves.length === 0 || wasShown) return null;
   const show = async (signal: AbortSignal): Promise<void> => {
     setShown(true);
     const snapshot = await latestSnapshot();
     setPlaying(true);
     await performAll(
-      moves.map((move) => withRoles(move, snapshot)),
+      moves.map((move) => resolveHostPlaceholders(move, snapshot)),
       signal,
     );
   };

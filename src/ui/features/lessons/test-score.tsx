@@ -5,7 +5,7 @@ import { CircleCheck, CircleMinus, CircleX } from 'lucide-react';
 import type { JSX } from 'react';
 import { i18n } from '#i18n';
 import type { Lesson, Step } from '../../../course/format/lesson.ts';
-import { helpIn, POINTS, pointsOf, scoreOf, worthOf } from '../../../course/grading/score.ts';
+import { countHelp, maxPointsOf, POINTS, pointsOf, scoreOf } from '../../../course/grading/score.ts';
 import { well } from '../../components/surfaces.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
 
@@ -46,7 +46,7 @@ export function TestScore({ lesson, pass }: { lesson: Lesson; pass: number }): J
       </p>
       <ul className="space-y-0.5 text-body">
         {[...lesson.steps.entries()].map(([index, step]) => {
-          const [earned, worth] = [pointsOf(step, work[index]), worthOf(step)];
+          const [earned, worth] = [pointsOf(step, work[index]), maxPointsOf(step)];
           if (worth === 0) return null;
           const Icon = earned === worth ? CircleCheck : earned > 0 ? CircleMinus : CircleX;
           return (
@@ -68,7 +68,7 @@ export function TestScore({ lesson, pass }: { lesson: Lesson; pass: number }): J
 
 /** The help that was used in this attempt. */
 export function HelpUsed(): JSX.Element {
-  const { hints, solutions } = helpIn(useLesson((state) => state.work));
+  const { hints, solutions } = countHelp(useLesson((state) => state.work));
   const used = [
     hints > 0 && plural(hints, { one: '# hint', other: '# hints' }),
     solutions > 0 && plural(solutions, { one: 'Show me in # step', other: 'Show me in # steps' }),

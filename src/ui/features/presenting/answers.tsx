@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import type { JSX } from 'react';
-import { type Prediction, rightAnswers } from '../../../course/format/lesson.ts';
+import { correctAnswers, type Prediction } from '../../../course/format/lesson.ts';
 import { card } from '../../components/surfaces.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 
@@ -18,7 +18,7 @@ export function OpenQuestion({ predict, className }: { predict: Prediction; clas
         <span>
           <InlineText text={predict.question} />
         </span>
-        {rightAnswers(predict).length > 1 && <span className="font-normal"> ({t`Choose all that apply`})</span>}
+        {correctAnswers(predict).length > 1 && <span className="font-normal"> ({t`Choose all that apply`})</span>}
       </p>
       <ol aria-label={t`Answers`} className={`grid gap-[0.4em] text-[0.9em] ${className}`}>
         {[...predict.answers.entries()].map(([index, answer]) => (
@@ -48,7 +48,7 @@ export function AnsweredQuestion({ predict }: { predict: Prediction }): JSX.Elem
 export function RightAnswer({ predict }: { predict: Prediction }): JSX.Element {
   return (
     <>
-      {rightAnswers(predict).map((index) => (
+      {correctAnswers(predict).map((index) => (
         <p key={index} className="flex items-center gap-[0.4em] font-bold text-accent">
           <span className="sr-only">{t`Right answer:`} </span>
           <span className={`${BADGE} bg-accent text-[0.9em] text-on-inverse`}>{letterOf(index)}</span>{' '}

@@ -5,14 +5,14 @@ import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import type { PagePart } from '../../../course/format/page-parts.ts';
 import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../../course/talks/scene.ts';
-import { hiddenInScene, sceneDrawings } from '../../../course/talks/scene-picture.ts';
+import { hiddenInScene, sceneDrawings } from '../../../course/talks/scene-parts.ts';
 import {
-  type Position,
   positionsOf,
   sceneStepAt,
   sceneStop,
   TALK_IDS,
   type Talk,
+  type TalkPosition,
   talkOfScene,
 } from '../../../course/talks/talk.ts';
 import { termsInTalk } from '../../../course/talks/talk-terms.ts';
@@ -49,7 +49,7 @@ import { openStory, showStoryStep, storyStepTo } from './scene-story.ts';
 export interface PresenterState {
   on: boolean;
   talk: Talk | null;
-  positions: readonly Position[];
+  positions: readonly TalkPosition[];
   /** The index of the position that is shown, or that the cluster is on its way to. */
   at: number;
   /** `improvising`: the speaker has taken over the cluster, so the scene's questions and answers may not hold for it. */
@@ -198,7 +198,7 @@ export function runTalk({ source, stop = 0, at, isImprovised }: ActivityOf<'talk
   set({ on: true, talk, positions, at: position, status: 'improvising' });
 }
 
-const firstPosition = (positions: readonly Position[], stop: number): number =>
+const firstPosition = (positions: readonly TalkPosition[], stop: number): number =>
   Math.max(
     0,
     positions.findIndex((position) => position.stop === stop),
@@ -367,7 +367,7 @@ function limitLabels(state: PresenterState): void {
   limitTerms(isGuided ? termsInTalk(talk, positions[at]!) : null);
 }
 
-function showView(scene: Scene, { step, phase }: Position): void {
+function showView(scene: Scene, { step, phase }: TalkPosition): void {
   const { view, raftPanel } = sceneView(scene, step);
   useCluster.getState().setView(view);
   chooseRaftPanel(raftPanel);

@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { resolveFault } from '../../../course/format/fault-text.ts';
-import { type Move, moveOf, withRoles } from '../../../course/format/move.ts';
+import { type Move, parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import { type Scene, sceneMoves } from '../../../course/talks/scene.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Fault } from '../../../protocol/faults.ts';
@@ -73,7 +73,9 @@ export async function reachStep(scene: Scene, steps: number, take: Take): Promis
   send({ type: 'time', playing: false });
   for (const text of scene.setup ?? []) {
     if (take.abandon.aborted) return;
-    await performQuietly(text.includes('{{') ? withRoles(moveOf(text), await latestSnapshot()) : moveOf(text));
+    await performQuietly(
+      text.includes('{{') ? resolveHostPlaceholders(parseMove(text), await latestSnapshot()) : parseMove(text),
+    );
   }
   reached = { scene, steps: 0, state: await clusterState() };
   for (let index = 0; index < steps && !take.abandon.aborted; index++)
@@ -87,7 +89,7 @@ export async function playStep(scene: Scene, index: number, take: Take): Promise
   take.onStep(start.now);
   for (const move of sceneMoves(scene.steps[index]!)) {
     if (take.abandon.aborted) return;
-    const resolved = withRoles(move, start);
+    const resolved = resolveHostPlaceholders(move, start);
     await perform(resolved, take);
     if (scene.awaitsCommands && resolved.kind === 'command') await finishCommand(resolved.host, take);
   }

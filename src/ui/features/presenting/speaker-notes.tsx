@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { plainText, textsOf } from '../../../course/format/blocks.ts';
 import { blocksOf } from '../../../course/format/lesson.ts';
-import { type Position, questionAt, type Talk } from '../../../course/talks/talk.ts';
+import { questionAt, type Talk, type TalkPosition } from '../../../course/talks/talk.ts';
 import { click, onClickerKey } from '../../actions/clicker.ts';
 import { Button } from '../../components/button.tsx';
 import { listRow } from '../../components/control-classes.ts';
@@ -13,7 +13,7 @@ import { destinations } from './destinations.ts';
 import { hasStep, usePresenter } from './presenter-state.ts';
 
 /** A scene's own note comes with its first step. */
-function notesAt({ stops }: Talk, { stop: index, step }: Position): string[] {
+function notesAt({ stops }: Talk, { stop: index, step }: TalkPosition): string[] {
   const stop = stops[index]!;
   const blocks = [
     ...(step === 0 ? stop.notes : []),
@@ -22,7 +22,7 @@ function notesAt({ stops }: Talk, { stop: index, step }: Position): string[] {
   return blocks.flatMap(textsOf).map(plainText);
 }
 
-function nextText(talk: Talk, now: Position, next: Position | undefined): string {
+function nextText(talk: Talk, now: TalkPosition, next: TalkPosition | undefined): string {
   if (!next) return t`That was the last step.`;
   const stop = talk.stops[next.stop]!;
   if (next.stop === now.stop && stop.kind !== 'scene') return t`Next: the answer`;
@@ -64,7 +64,15 @@ export function SpeakerNotes(): JSX.Element {
   );
 }
 
-function CurrentNotes({ talk, position, next }: { talk: Talk; position: Position; next?: Position }): JSX.Element {
+function CurrentNotes({
+  talk,
+  position,
+  next,
+}: {
+  talk: Talk;
+  position: TalkPosition;
+  next?: TalkPosition;
+}): JSX.Element {
   const { title, minutes } = talk.stops[position.stop]!;
   // The notes and the answer are about the scene's own cluster.
   const isImprovising = usePresenter(({ status }) => status === 'improvising');

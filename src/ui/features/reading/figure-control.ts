@@ -1,7 +1,7 @@
 /** Runs in the figure of a lesson's page, which has opened the lesson's recording, and shows what the page asks for. */
 
 import { useEffect } from 'react';
-import { STORY_PARTS } from '../../../course/steps/step-parts.ts';
+import { FOLLOW_PARTS } from '../../../course/steps/step-parts.ts';
 import { followRequest } from '../../actions/follow-request.ts';
 import { lookAt, setPlaying, showBranch } from '../../actions/time-control.ts';
 import { catchUp } from '../../player/play/lesson-moves.ts';
@@ -63,7 +63,7 @@ async function show({ scene, from, to, story }: FigureCue, recorded: number): Pr
   await catchUp();
   showScene(settings);
   const hidden = isPhoneNow() ? scene.hidden.concat('caption') : scene.hidden;
-  hidePageParts(request ? hidden.filter((part) => !STORY_PARTS.includes(part)) : hidden);
+  hidePageParts(request ? hidden.filter((part) => !FOLLOW_PARTS.includes(part)) : hidden);
   beginFigureStep(moments.began.at);
   dismissRecaps(moments.began.upTo);
   const plays = !request && to.at > from.at;

@@ -2,7 +2,7 @@
 
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { LAYERS, PAGE_PARTS, type PagePart } from '../../../course/format/page-parts.ts';
-import type { RecordedMoment, RecordedStep, StepMoments } from '../../../course/reading/recorded-lesson.ts';
+import type { RecordedStep, RunPosition, StepPositions } from '../../../course/reading/recorded-lesson.ts';
 import { hiddenParts } from '../../../course/steps/step-parts.ts';
 import type { RequestRef } from '../../../protocol/request-story.ts';
 import { type StepSettings, settingsOf } from '../../player/play/step-settings.ts';
@@ -12,7 +12,7 @@ export interface FigureScene {
   settings: StepSettings;
   hidden: readonly PagePart[];
   subject: Subject;
-  moments: StepMoments;
+  moments: StepPositions;
   request?: RequestRef;
   /** The step follows a request, or something is done in it that takes time. */
   canReplay: boolean;
@@ -22,8 +22,8 @@ export interface FigureScene {
 export interface FigureCue {
   swarmscope: 'cue';
   scene: FigureScene;
-  from: RecordedMoment;
-  to: RecordedMoment;
+  from: RunPosition;
+  to: RunPosition;
   /** If the scene has a request, the figure instead plays its story, or shows the end of that. */
   story?: 'played' | 'ended';
 }

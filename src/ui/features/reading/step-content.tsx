@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Clock3, Users, Zap } from 'lucide-react';
 import type { JSX } from 'react';
-import { type Prediction, rightAnswers } from '../../../course/format/lesson.ts';
+import { correctAnswers, type Prediction } from '../../../course/format/lesson.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { type Move, moveLabel } from '../../../course/format/move.ts';
 import type { ReadableStep } from '../../../course/reading/readable.ts';
@@ -82,7 +82,7 @@ function Actions({ moves, isFolded }: { moves: readonly RecordedMove[]; isFolded
 
 function Question({ predict, order }: { predict: Prediction; order: readonly number[] }): JSX.Element {
   const { question, answers, feedback, because } = predict;
-  const right = order.filter((index) => rightAnswers(predict).includes(index));
+  const right = order.filter((index) => correctAnswers(predict).includes(index));
   const reasons = new Set(right.map((index) => feedback?.[index] || because));
   return (
     <div className="question">

@@ -1,10 +1,10 @@
 /** Offers the files that a command lacks. They join the sheet's folder, so that Start over and Share have them too. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { commandsOf } from '../../../course/sheets/commands.ts';
+import { splitCommands } from '../../../course/sheets/commands.ts';
 import { type FileOffer, type Files, fileOffers } from '../../../course/sheets/running/file-offers.ts';
-import { downloadOf } from '../../../course/sheets/running/lacks.ts';
-import type { Part } from '../../../course/sheets/sheet.ts';
+import { downloadOf } from '../../../course/sheets/running/missing-dependencies.ts';
+import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import { readClone } from '../../../protocol/repositories.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import { Button } from '../../components/button.tsx';
@@ -20,7 +20,7 @@ import { useAttempt } from './use-attempt.ts';
 export const WRAPS = 'h-auto! min-h-6 max-w-full py-0.5 text-left whitespace-normal!';
 
 interface Props {
-  part: Part;
+  part: SheetPart;
   lack: Lack;
   /** The terminal's. */
   directory: string;
@@ -35,7 +35,7 @@ function labelOf({ source, name }: FileOffer): string {
 export function FileRemedies({ part, lack, directory, onSupplied }: Props): JSX.Element {
   const open = useSheet((state) => state.open)!;
   const { isBusy, error, attempt } = useAttempt();
-  const download = commandsOf(part.text)
+  const download = splitCommands(part.text)
     .map(downloadOf)
     .find((one) => one?.url === lack.name);
   const missing = lack.kind === 'file' ? lack.name : download?.path;

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Check, Pencil, Play, Save, Square } from 'lucide-react';
 import { type JSX, useState } from 'react';
-import type { Part } from '../../../course/sheets/sheet.ts';
+import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
 import { CommandBlock } from '../../components/command-block.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
@@ -20,7 +20,7 @@ import { ValueForm } from './value-form.tsx';
 /** A join token would fill three lines. */
 const LONGEST_VALUE = 24;
 
-export function PartCard({ part }: { part: Part }): JSX.Element {
+export function PartCard({ part }: { part: SheetPart }): JSX.Element {
   const [isEditing, setEditing] = useState(false);
   const edit = (): void => setEditing(true);
   return (
@@ -50,7 +50,7 @@ function EditButton({ onClick }: { onClick(): void }): JSX.Element {
   return <Button variant="quiet" size="small" icon={Pencil} aria-label={t`Edit this block`} onClick={onClick} />;
 }
 
-function ActiveCard({ part, onEdit }: { part: Part; onEdit(): void }): JSX.Element {
+function ActiveCard({ part, onEdit }: { part: SheetPart; onEdit(): void }): JSX.Element {
   const { id, host, path } = part;
   const isFile = part.kind === 'file';
   const pieces = usePieces(part.text, host);
@@ -141,7 +141,7 @@ function ValueButton({ piece: { value, written }, onClick }: { piece: Value; onC
   );
 }
 
-function hostChoices({ id, host: current }: Part): MenuSection[] {
+function hostChoices({ id, host: current }: SheetPart): MenuSection[] {
   const existing = useCluster.getState().snapshot?.machines.map(({ name }) => name) ?? [];
   const hosts = new Set([...existing, ...(useSheet.getState().open?.sheet.setup.hosts ?? [])]);
   const items = [...hosts].map((host) => ({

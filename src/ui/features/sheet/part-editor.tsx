@@ -1,18 +1,18 @@
 /** Corrects a part of a sheet: what it is, its text, and a file's name. The sheet's own file stays as it is. */
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useEffect, useRef, useState } from 'react';
-import type { Part } from '../../../course/sheets/sheet.ts';
+import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
 import { fieldClass, lineField } from '../../components/control-classes.ts';
 import { correctPart, useSheet } from '../../player/sheet/sheet-store.ts';
 
-const KINDS: Record<Part['kind'], string> = {
+const KINDS: Record<SheetPart['kind'], string> = {
   command: t`Commands to run`,
   file: t`A file to save`,
   output: t`Only to read`,
 };
 
-export function PartEditor({ part, onClose }: { part: Part; onClose(): void }): JSX.Element {
+export function PartEditor({ part, onClose }: { part: SheetPart; onClose(): void }): JSX.Element {
   const [draft, setDraft] = useState(part);
   const { kind, text, path } = draft;
   const isCorrected = useSheet(({ open }) => open?.saved.document.corrections[part.id] !== undefined);
@@ -36,7 +36,7 @@ export function PartEditor({ part, onClose }: { part: Part; onClose(): void }): 
       <select
         aria-label={t`Kind of block`}
         value={kind}
-        onChange={({ target }) => setDraft({ ...draft, kind: target.value as Part['kind'] })}
+        onChange={({ target }) => setDraft({ ...draft, kind: target.value as SheetPart['kind'] })}
         className={`${lineField} grow`}
       >
         {Object.entries(KINDS).map(([value, label]) => (

@@ -1,9 +1,9 @@
 /** Says under a part what it is waiting for, how it has failed and what may help, or what the trial has found. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { commandsOf } from '../../../course/sheets/commands.ts';
+import { splitCommands } from '../../../course/sheets/commands.ts';
 import { commandCode } from '../../../course/sheets/running/outcomes.ts';
-import type { Part } from '../../../course/sheets/sheet.ts';
+import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import type { PartEnd } from '../../player/sheet/part-state.ts';
@@ -25,7 +25,7 @@ export function useEnd(id: string): PartEnd | undefined {
 
 interface Props {
   trouble: ShownTrouble;
-  part: Part;
+  part: SheetPart;
   onEdit(): void;
 }
 
@@ -35,7 +35,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
   const verdict = useSheet(({ verdicts }) => verdicts[id]);
   const end = useEnd(id);
   // A command on its own can have a value that the whole block lacks, if another line has markup.
-  const waiting = run?.is === 'asking' ? (part.kind === 'file' ? part.text : commandsOf(part.text)[run.next]) : '';
+  const waiting = run?.is === 'asking' ? (part.kind === 'file' ? part.text : splitCommands(part.text)[run.next]) : '';
   const values = valuesIn(usePieces(waiting ?? '', host));
   const asked = run?.is === 'asking' && values.find(({ key }) => key === run.key);
   // An earlier step may have supplied the value since. Only a run that is half done still needs the form to continue.
@@ -123,8 +123,8 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
   );
 }
 
-function progressOf({ kind, text }: Part, { next, isSkipped, note = '' }: PartEnd): string {
-  const commands = kind === 'file' ? [] : commandsOf(text);
+function progressOf({ kind, text }: SheetPart, { next, isSkipped, note = '' }: PartEnd): string {
+  const commands = kind === 'file' ? [] : splitCommands(text);
   const command = next ? commandCode(commands[next] ?? '') : '';
   if (next) return next < commands.length ? t`Run continues with ${command}.` : '';
   if (!isSkipped) return note;

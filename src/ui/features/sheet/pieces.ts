@@ -2,15 +2,16 @@
 import { useMemo } from 'react';
 import { create } from 'zustand';
 import { fillIn } from '../../../course/sheets/fill-in.ts';
-import type { Piece } from '../../../course/sheets/sheet.ts';
+import type { FilledPiece } from '../../../course/sheets/sheet.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { throttled } from '../../state/throttle.ts';
 
-export type Value = Exclude<Piece, string>;
+export type Value = Exclude<FilledPiece, string>;
 
-export const valuesIn = (pieces: readonly Piece[]): Value[] => pieces.filter((piece) => typeof piece !== 'string');
+export const valuesIn = (pieces: readonly FilledPiece[]): Value[] =>
+  pieces.filter((piece) => typeof piece !== 'string');
 
 export function piecesOf(
   text: string,
@@ -18,7 +19,7 @@ export function piecesOf(
   snapshot: Snapshot | null,
   open = useSheet.getState().open,
   unchosen?: string,
-): Piece[] {
+): FilledPiece[] {
   if (!open || !snapshot) return [text];
   const values = { ...(unchosen && { [unchosen]: '' }), ...open.saved.document.values };
   return fillIn(text, { sheet: open.sheet, host, snapshot, values });
@@ -31,14 +32,14 @@ const useRefreshes = create(() => 0);
 useCluster.subscribe(throttled(() => useRefreshes.setState((count) => count + 1), REFRESH_MS));
 
 /** The result keeps its identity while the values stay the same. `unchosen` is the key of a value that is yet to be chosen. */
-export function usePieces(text: string, host: string, unchosen?: string): Piece[] {
+export function usePieces(text: string, host: string, unchosen?: string): FilledPiece[] {
   const open = useSheet((state) => state.open);
   const select = useMemo(() => {
-    const fill = (): Piece[] => piecesOf(text, host, useCluster.getState().snapshot, open, unchosen);
+    const fill = (): FilledPiece[] => piecesOf(text, host, useCluster.getState().snapshot, open, unchosen);
     let pieces = fill();
     let filledAt = useRefreshes.getState();
     const isFixed = valuesIn(pieces).length === 0;
-    return (refreshes: number): Piece[] => {
+    return (refreshes: number): FilledPiece[] => {
       if (isFixed || refreshes === filledAt) return pieces;
       filledAt = refreshes;
       const next = fill();

@@ -2,13 +2,13 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { keyOf } from '../../../course/sheets/chosen-values.ts';
+import { choiceKey } from '../../../course/sheets/chosen-values.ts';
 import { isInit } from '../../../course/sheets/command-shapes.ts';
-import { commandsOf } from '../../../course/sheets/commands.ts';
+import { splitCommands } from '../../../course/sheets/commands.ts';
 import { causeOf } from '../../../course/sheets/running/causes.ts';
-import { code } from '../../../course/sheets/running/outcomes.ts';
+import { asInlineCode } from '../../../course/sheets/running/outcomes.ts';
 import { rewordingOf } from '../../../course/sheets/running/rewordings.ts';
-import type { Part } from '../../../course/sheets/sheet.ts';
+import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
@@ -45,9 +45,9 @@ const HAS_IT: Partial<Record<Lack['kind'], (machine: MachineView, name: string) 
   container: ({ containers }, name) => containers.some((one) => one.name.startsWith(name) || one.id.startsWith(name)),
 };
 
-export function Remedies({ part, end, onEdit }: { part: Part; end: PartEnd; onEdit(): void }): JSX.Element {
+export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartEnd; onEdit(): void }): JSX.Element {
   const { lack, next = 0, directory = '' } = end;
-  const command = commandsOf(part.text)[next] ?? '';
+  const command = splitCommands(part.text)[next] ?? '';
   const hosts = useCluster(
     useShallow(({ snapshot }) =>
       (snapshot?.machines ?? [])
@@ -107,7 +107,7 @@ export function HostButtons({
   hosts,
   from,
 }: {
-  part: Part;
+  part: SheetPart;
   hosts: readonly string[];
   from: number;
 }): JSX.Element[] {
@@ -128,7 +128,7 @@ export function RewordButton({
   command,
   from,
 }: {
-  part: Part;
+  part: SheetPart;
   command: string;
   from: number;
 }): JSX.Element | null {
@@ -147,7 +147,7 @@ export function RewordButton({
 }
 
 interface FailedCommand {
-  part: Part;
+  part: SheetPart;
   command: string;
   lack: Lack;
 }
@@ -162,7 +162,7 @@ function Cause({ part, command, lack }: Omit<FailedCommand, 'lack'> & { lack: La
         parts.findIndex(({ id }) => id === part.id),
       ),
     );
-    const isUnmet = ({ id, kind }: Part): boolean =>
+    const isUnmet = ({ id, kind }: SheetPart): boolean =>
       kind !== 'output' && ['open', 'skipped'].includes(statusOf(ends[id]));
     return causeOf(command, lack, above.filter(isUnmet))?.id;
   });
@@ -181,7 +181,7 @@ function Cause({ part, command, lack }: Omit<FailedCommand, 'lack'> & { lack: La
 
 /** Offers other names for one that this swarm lacks, if the sheet's own wording has that name. */
 function Candidates({ part, command, lack, onChosen }: FailedCommand & { onChosen(): void }): JSX.Element | null {
-  const key = keyOf(lack);
+  const key = choiceKey(lack);
   const [isTyping, setTyping] = useState(false);
   const piece: Value | undefined = valuesIn(usePieces(command, part.host, key)).find((one) => one.key === key);
   const { name } = lack;
@@ -197,7 +197,7 @@ function Candidates({ part, command, lack, onChosen }: FailedCommand & { onChose
     setValue(key, value);
     onChosen();
   };
-  const written = code(piece.written);
+  const written = asInlineCode(piece.written);
   return (
     <div className="flex w-full flex-wrap items-center gap-1.5">
       <span className="text-t2">

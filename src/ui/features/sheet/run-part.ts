@@ -1,14 +1,20 @@
 /** Carries out a part of a sheet: types its commands one after the other until one fails, or saves its file. */
 
 import { t } from '@lingui/core/macro';
-import { needlessChoices } from '../../../course/sheets/chosen-values.ts';
-import { commandsOf } from '../../../course/sheets/commands.ts';
+import { obsoleteChoices } from '../../../course/sheets/chosen-values.ts';
+import { splitCommands } from '../../../course/sheets/commands.ts';
 import { filledText } from '../../../course/sheets/fill-in.ts';
-import { deployedBy } from '../../../course/sheets/running/aftermath.ts';
-import { code, commandCode, isEndless, judge, printedFor } from '../../../course/sheets/running/outcomes.ts';
+import {
+  asInlineCode,
+  commandCode,
+  expectedOutputFor,
+  isEndless,
+  judgeCommand,
+} from '../../../course/sheets/running/outcomes.ts';
 import { hidesMissingManager } from '../../../course/sheets/running/preparations.ts';
 import { type Repair, repairFor } from '../../../course/sheets/running/repairs.ts';
-import type { Part, SheetDocument } from '../../../course/sheets/sheet.ts';
+import { deployedBy } from '../../../course/sheets/running/start-problems.ts';
+import type { SheetDocument, SheetPart } from '../../../course/sheets/sheet.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { catchUp, failureOf, latestSnapshot, runInTerminal } from '../../player/play/lesson-moves.ts';
@@ -35,7 +41,7 @@ export type WhenBlocked = 'ask' | 'interrupt' | 'type' | 'replace';
 
 type Ending = Omit<PartEnd, 'serial'>;
 
-const stepsOf = ({ kind, text }: Part): string[] => (kind === 'file' ? [text] : commandsOf(text));
+const stepsOf = ({ kind, text }: SheetPart): string[] => (kind === 'file' ? [text] : splitCommands(text));
 
 function endOf(id: string): PartEnd | undefined {
   const end = useSheet.getState().ends[id];
@@ -44,7 +50,7 @@ function endOf(id: string): PartEnd | undefined {
 
 /** Without `from`, a part continues where it has stopped. */
 export async function runPart(
-  part: Part,
+  part: SheetPart,
   from = endOf(part.id)?.next ?? 0,
   whenBlocked: WhenBlocked = 'ask',
 ): Promise<void> {
@@ -53,7 +59,7 @@ export async function runPart(
 }
 
 /** Continues after the command at `index`. */
-export function skipCommand(part: Part, index: number): void {
+export function skipCommand(part: SheetPart, index: number): void {
   const { serial } = useCluster.getState().actions;
   const next = index + 1 < stepsOf(part).length ? index + 1 : undefined;
   changePart(part.id, { is: 'skipped', end: { serial, next, deployed: endOf(part.id)?.deployed ?? [] } });
@@ -61,7 +67,7 @@ export function skipCommand(part: Part, index: number): void {
 }
 
 /** The part's remaining commands wait for the next Run. */
-export function stopPart({ id, host }: Part): void {
+export function stopPart({ id, host }: SheetPart): void {
   changePart(id, { is: 'abandoned' });
   send({ type: 'terminal-interrupt', host });
 }
@@ -69,7 +75,7 @@ export function stopPart({ id, host }: Part): void {
 class PartRunner {
   /** The index of the command that is run. */
   next: number;
-  readonly #part: Part;
+  readonly #part: SheetPart;
   readonly #steps: readonly string[];
   readonly #whenBlocked: WhenBlocked;
   readonly #run: PartRun = { is: 'running' };
@@ -80,7 +86,7 @@ class PartRunner {
   /** These fields are kept however the part ends. */
   readonly #sofar: Pick<PartEnd, 'note' | 'isSkipped' | 'isUnsure' | 'deployed'> = {};
 
-  constructor(part: Part, from: number, whenBlocked: WhenBlocked) {
+  constructor(part: SheetPart, from: number, whenBlocked: WhenBlocked) {
     this.next = from;
     this.#part = part;
     this.#steps = stepsOf(part);
@@ -164,7 +170,7 @@ class PartRunner {
     const { host, path } = this.#part;
     const stored = (await call({ call: 'read-file', host, path })).text?.trim();
     if (!this.#isWanted) return this.#pause();
-    const isListed = (part: Part): boolean =>
+    const isListed = (part: SheetPart): boolean =>
       part.kind === 'file' && filledText(piecesOf(part.text, host, snapshot))?.trim() === stored;
     if (stored && this.#whenBlocked === 'ask' && !useSheet.getState().open!.sheet.parts.some(isListed))
       return this.#pause({ is: 'overwriting' });
@@ -172,7 +178,7 @@ class PartRunner {
   }
 
   #dropNeedlessChoices(snapshot: Snapshot): void {
-    for (const key of needlessChoices(this.#document.values, snapshot)) setValue(key, '');
+    for (const key of obsoleteChoices(this.#document.values, snapshot)) setValue(key, '');
   }
 
   /** The running program gets the lines, so how they end is not known. */
@@ -208,8 +214,8 @@ class PartRunner {
       return { failure: t`Stopped before its end.`, next };
     if (typeof status !== 'number') return { failure: failureOf(status) ?? '', next };
     const { sheet } = useSheet.getState().open!;
-    const printed = printedFor(sheet, this.#part, next);
-    const { outcome, reason, error, lack } = judge(text, status === 0 || isStopped, trace, printed);
+    const printed = expectedOutputFor(sheet, this.#part, next);
+    const { outcome, reason, error, lack } = judgeCommand(text, status === 0 || isStopped, trace, printed);
     if (outcome !== 'fails') {
       const after = await latestSnapshot();
       if (this.#isCurrent) this.#dropNeedlessChoices(after);
@@ -222,7 +228,7 @@ class PartRunner {
     if (!isStopped && (await this.#repair(repairFor(lack, text, trace, this.#document, this.#part)))) return undefined;
     const exit = isStopped ? null : failureOf(status);
     const which = this.#steps.length > 1 ? ` ${commandCode(this.#steps[next]!)}` : '';
-    const failure = error && exit ? `${exit}:${which}\n${code(error)}` : reason;
+    const failure = error && exit ? `${exit}:${which}\n${asInlineCode(error)}` : reason;
     const isMisplaced = hidesMissingManager(lack, { sheet, command: this.#steps[next]!, host, snapshot: before });
     return { failure, next, lack: isMisplaced ? { kind: 'manager', name: '' } : lack, directory: trace.directory };
   }

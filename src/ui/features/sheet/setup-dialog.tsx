@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { FolderOpen } from 'lucide-react';
 import { type FormEvent, type JSX, useEffect, useState } from 'react';
 import { exampleProjects } from '../../../content/examples/example-files.ts';
-import type { Setup } from '../../../course/sheets/sheet.ts';
+import type { SheetSetup } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { lineField } from '../../components/control-classes.ts';
@@ -26,7 +26,7 @@ export function openSetup(chosen: readonly ChosenFile[] = []): void {
 
 const close = (): void => offerFiles(null);
 
-const STARTS: Record<Setup['start'], string> = {
+const STARTS: Record<SheetSetup['start'], string> = {
   hosts: t`Hosts that are in no swarm yet`,
   swarm: t`A running swarm`,
   laptop: t`Only a laptop: the sheet creates its machines`,
@@ -34,7 +34,7 @@ const STARTS: Record<Setup['start'], string> = {
 
 interface Props {
   saved: SavedSheet;
-  setup: Setup;
+  setup: SheetSetup;
 }
 
 export function SetupDialog(props: Props): JSX.Element | null {
@@ -80,7 +80,7 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
             <select
               id={id}
               value={start}
-              onChange={({ target }) => setStart(target.value as Setup['start'])}
+              onChange={({ target }) => setStart(target.value as SheetSetup['start'])}
               className={`${lineField} w-full`}
             >
               {Object.entries(STARTS).map(([value, label]) => (

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Play } from 'lucide-react';
 import { createContext, type JSX, useContext, useState } from 'react';
 import { filledText } from '../../../course/sheets/fill-in.ts';
-import type { Part, SheetInline, SheetText } from '../../../course/sheets/sheet.ts';
+import type { SheetInline, SheetPart, SheetText } from '../../../course/sheets/sheet.ts';
 import { inlineCode } from '../../components/surfaces.ts';
 import { ownPageAt } from '../../player/sheet/linked-pages.ts';
 import { useSheet } from '../../player/sheet/sheet-store.ts';
@@ -33,7 +33,7 @@ export function Prose({ text }: { text: SheetText }): JSX.Element[] {
 }
 
 /** Once it has been run, it is a card like any other, so that its host and text can be corrected. */
-function InlineCommand({ part }: { part: Part }): JSX.Element {
+function InlineCommand({ part }: { part: SheetPart }): JSX.Element {
   const [isUsed, setUsed] = useState(false);
   const { host, text: command } = part;
   if (isUsed)

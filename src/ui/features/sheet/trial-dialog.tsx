@@ -1,7 +1,7 @@
 /** Has the worker play a sheet on a cluster of its own, and lists the blocks that do not simply work. */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
-import type { Part, Sheet, SheetDocument } from '../../../course/sheets/sheet.ts';
+import type { Sheet, SheetDocument, SheetPart } from '../../../course/sheets/sheet.ts';
 import type { PartVerdict } from '../../../protocol/sheet-trial.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
@@ -87,7 +87,7 @@ export function TrialDialog({ document, sheet: { parts, buttonless }, onClose }:
   );
 }
 
-type Row = Omit<PartVerdict, 'part'> & { part: Part };
+type Row = Omit<PartVerdict, 'part'> & { part: SheetPart };
 
 function Verdict({ part, outcome, reason }: Row): JSX.Element {
   return (

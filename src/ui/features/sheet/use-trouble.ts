@@ -2,8 +2,8 @@
 
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { exists, troubleAmong } from '../../../course/sheets/running/aftermath.ts';
-import type { Part } from '../../../course/sheets/sheet.ts';
+import { findStartProblem, objectExists } from '../../../course/sheets/running/start-problems.ts';
+import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { PartEnd } from '../../player/sheet/part-state.ts';
 import { changePart, useSheet } from '../../player/sheet/sheet-store.ts';
@@ -14,13 +14,13 @@ export type ShownTrouble = { id: string; reason: string; advice?: string | undef
 const NO_TROUBLE: ShownTrouble = { id: '', reason: '' };
 
 /** A part does not get its tick when a later one changes or removes what could not start. */
-export function useTrouble({ id, text }: Part, end: PartEnd | undefined): ShownTrouble {
+export function useTrouble({ id, text }: SheetPart, end: PartEnd | undefined): ShownTrouble {
   const { deployed = [], trouble: earlier } = end ?? {};
   const shown = useCluster(
     useShallow(({ snapshot }): ShownTrouble => {
-      const trouble = snapshot && deployed.length > 0 ? troubleAmong(deployed, text, snapshot) : undefined;
+      const trouble = snapshot && deployed.length > 0 ? findStartProblem(deployed, text, snapshot) : undefined;
       if (trouble) return { id: trouble.id, reason: trouble.reason(), advice: trouble.advice, ...trouble.lack };
-      const hasRecovered = earlier && snapshot && deployed.includes(earlier.id) && exists(earlier.id, snapshot);
+      const hasRecovered = earlier && snapshot && deployed.includes(earlier.id) && objectExists(earlier.id, snapshot);
       return earlier && !hasRecovered ? earlier : NO_TROUBLE;
     }),
   );

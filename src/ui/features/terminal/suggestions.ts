@@ -1,7 +1,7 @@
 /** Suggests the commands that are most useful on a host in the cluster's current state. */
 
 import { isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
-import { neighbours } from '../../../diagnosis/facts/load/calls.ts';
+import { callNeighbours } from '../../../diagnosis/facts/load/calls.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
@@ -108,7 +108,7 @@ const isScalable = (service: ServiceView): boolean =>
 
 /** Returns the service that is most worth scaling: the one that a proxy calls, or else this one, or else any that can be. */
 function application(snapshot: Snapshot, service: ServiceView): ServiceView {
-  const called = canProxy(service) ? neighbours(service.id, 'called', snapshot) : [];
+  const called = canProxy(service) ? callNeighbours(service.id, 'called', snapshot) : [];
   const behind = snapshot.services.filter(({ id }) => called.includes(id));
   return [...behind, service, ...snapshot.services].find(isScalable) ?? service;
 }

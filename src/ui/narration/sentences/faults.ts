@@ -1,49 +1,49 @@
 /** Sentences for the faults that the user injects. */
 import { plural, t } from '@lingui/core/macro';
 import { spanText } from '../../../diagnosis/words/span-text.ts';
-import { type CaptionText, listOf, say } from '../../../diagnosis/words/wording.ts';
+import { type CaptionText, captionLines, shortList } from '../../../diagnosis/words/wording.ts';
 import { type Fault, isRaftMove, type RaftMove } from '../../../protocol/faults.ts';
 import type { Names } from '../event-subjects.ts';
 
 export function faultSentence(fault: Fault, names: Names): CaptionText {
-  if (isRaftMove(fault)) return say(raftMoveSentence(fault));
+  if (isRaftMove(fault)) return captionLines(raftMoveSentence(fault));
   if ('machines' in fault) return groupSentence(fault);
   if ('from' in fault) return linkSentence(fault);
   const node = fault.machine;
   switch (fault.kind) {
     case 'power-off':
-      return say(t`You powered off ${node}.`);
+      return captionLines(t`You powered off ${node}.`);
     case 'power-on':
-      return say(t`You powered on ${node}.`);
+      return captionLines(t`You powered on ${node}.`);
     case 'machine-create':
-      return say(t`You created the host ${node}.`, t`It is not in a swarm yet.`);
+      return captionLines(t`You created the host ${node}.`, t`It is not in a swarm yet.`);
     case 'machine-remove':
-      return say(t`You deleted the host ${node}.`);
+      return captionLines(t`You deleted the host ${node}.`);
     case 'daemon-stop':
-      return say(t`You stopped the Docker daemon on ${node}.`);
+      return captionLines(t`You stopped the Docker daemon on ${node}.`);
     case 'daemon-start':
-      return say(t`You started the Docker daemon on ${node}.`);
+      return captionLines(t`You started the Docker daemon on ${node}.`);
     case 'daemon-restart':
-      return say(t`You restarted the Docker daemon on ${node}.`);
+      return captionLines(t`You restarted the Docker daemon on ${node}.`);
     case 'daemon-pause':
-      return say(t`You froze the Docker daemon on ${node}.`, t`Its containers keep running.`);
+      return captionLines(t`You froze the Docker daemon on ${node}.`, t`Its containers keep running.`);
     case 'daemon-resume':
-      return say(t`You resumed the Docker daemon on ${node}.`);
+      return captionLines(t`You resumed the Docker daemon on ${node}.`);
     case 'cable-cut':
-      return say(t`You disconnected ${node} from the network.`);
+      return captionLines(t`You disconnected ${node} from the network.`);
     case 'cable-mend':
-      return say(t`You reconnected ${node} to the network.`);
+      return captionLines(t`You reconnected ${node} to the network.`);
     case 'port-close':
     case 'port-open': {
       const port = `${fault.port}/${fault.protocol}`;
       return fault.kind === 'port-open'
-        ? say(t`You unblocked port ${port} on ${node}.`)
-        : say(t`You blocked port ${port} on ${node}.`, blockedPorts[port] ?? '');
+        ? captionLines(t`You unblocked port ${port} on ${node}.`)
+        : captionLines(t`You blocked port ${port} on ${node}.`, blockedPorts[port] ?? '');
     }
     case 'address-add':
     case 'address-remove': {
       const { address } = fault;
-      return say(
+      return captionLines(
         fault.kind === 'address-add'
           ? t`You added the address ${address} to ${node}.`
           : t`You removed the address ${address} from ${node}.`,
@@ -51,21 +51,21 @@ export function faultSentence(fault: Fault, names: Names): CaptionText {
     }
     case 'mtu': {
       const { bytes } = fault;
-      return say(
+      return captionLines(
         t`You set the MTU of ${node} to ${bytes} bytes.`,
         t`Larger packets do not fit through its network card.`,
       );
     }
     case 'clock-rate': {
       const { rate } = fault;
-      return say(
+      return captionLines(
         t`You set the clock of ${node} to ${rate}× speed.`,
         t`Its heartbeats, election timeouts and delays follow that clock.`,
       );
     }
     case 'clock-jump': {
       const span = spanText(Math.abs(fault.seconds) * 1e6);
-      return say(
+      return captionLines(
         fault.seconds < 0
           ? t`You set the clock of ${node} back by ${span}.`
           : t`You set the clock of ${node} ahead by ${span}.`,
@@ -73,26 +73,28 @@ export function faultSentence(fault: Fault, names: Names): CaptionText {
       );
     }
     case 'clock-mend':
-      return say(t`You corrected the clock of ${node}.`);
+      return captionLines(t`You corrected the clock of ${node}.`);
     case 'disk-slow': {
       const { syncMs } = fault;
-      return say(
+      return captionLines(
         t`You slowed the disk of ${node} to ${syncMs} ms per write.`,
         t`A manager acknowledges a log entry only after writing it to disk.`,
       );
     }
     case 'disk-full':
-      return say(
+      return captionLines(
         t`You filled the disk of ${node}.`,
         t`Containers keep running. A manager stops at its next log write.`,
       );
     case 'disk-mend':
-      return say(t`You repaired the disk of ${node}.`);
+      return captionLines(t`You repaired the disk of ${node}.`);
     case 'disk-lost':
-      return say(fault.what === 'raft' ? t`You deleted the Raft data of ${node}.` : t`You wiped the disk of ${node}.`);
+      return captionLines(
+        fault.what === 'raft' ? t`You deleted the Raft data of ${node}.` : t`You wiped the disk of ${node}.`,
+      );
     case 'container-crash': {
       const task = names.container?.(fault.container);
-      return say(task ? t`You crashed the container of ${task}.` : t`You crashed a container on ${node}.`);
+      return captionLines(task ? t`You crashed the container of ${task}.` : t`You crashed a container on ${node}.`);
     }
   }
 }
@@ -148,25 +150,25 @@ function linkSentence(fault: Extract<Fault, { kind: `link-${string}` }>): Captio
   const { from, to } = fault;
   switch (fault.kind) {
     case 'link-cut':
-      return say(t`You cut the link from ${from} to ${to}.`);
+      return captionLines(t`You cut the link from ${from} to ${to}.`);
     case 'link-mend':
-      return say(t`You restored the link from ${from} to ${to}.`);
+      return captionLines(t`You restored the link from ${from} to ${to}.`);
     case 'link-quality':
-      return say(
+      return captionLines(
         fault.oneWay
           ? t`You changed the link quality from ${from} to ${to}.`
           : t`You changed the link quality between ${from} and ${to}.`,
       );
     case 'link-clog':
-      return say(t`You congested the link from ${from} to ${to}.`);
+      return captionLines(t`You congested the link from ${from} to ${to}.`);
     case 'link-unclog':
-      return say(t`You cleared the congestion from ${from} to ${to}.`);
+      return captionLines(t`You cleared the congestion from ${from} to ${to}.`);
   }
 }
 
 function groupSentence({ kind, machines }: Extract<Fault, { machines: string[] }>): CaptionText {
-  const nodes = listOf(machines);
-  return say(
+  const nodes = shortList(machines);
+  return captionLines(
     kind === 'partition' ? t`You partitioned ${nodes} from the rest.` : t`You restored all links of ${nodes}.`,
   );
 }

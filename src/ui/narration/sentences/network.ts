@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { shortContainerName, withoutPrefixLength } from '../../../diagnosis/words/docker-terms.ts';
 import { linkFailureText } from '../../../diagnosis/words/reasons.ts';
-import { listed, say } from '../../../diagnosis/words/wording.ts';
+import { captionLines, joinNames } from '../../../diagnosis/words/wording.ts';
 import type { NetworkPayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { messageName } from '../message-names.ts';
@@ -35,23 +35,24 @@ export function endpointNewsText(
 }
 
 export const networkSentences: SentenceTable<NetworkPayloads> = {
-  'network.created': ({ name }) => say(t`The network ${name} was created.`),
-  'network.removed': ({ name }) => say(t`The network ${name} was removed.`),
+  'network.created': ({ name }) => captionLines(t`The network ${name} was created.`),
+  'network.removed': ({ name }) => captionLines(t`The network ${name} was removed.`),
   'network.allocated': ({ name, subnet }) =>
-    say(
+    captionLines(
       subnet
         ? t`The network ${name} was allocated the subnet ${subnet}.`
         : t`The network ${name} is local to each node and needs no subnet.`,
     ),
-  'network.present': ({ name, vni }, { host }) => say(t`${host} joined the overlay network ${name} (VNI ${vni}).`),
+  'network.present': ({ name, vni }, { host }) =>
+    captionLines(t`${host} joined the overlay network ${name} (VNI ${vni}).`),
   'network.absent': ({ name }, { host }) =>
-    say(t`${host} left the overlay network ${name}.`, t`No task on this node uses it any more.`),
-  'network.keys': (_, { host }) => say(t`${host} received the network encryption keys.`),
+    captionLines(t`${host} left the overlay network ${name}.`, t`No task on this node uses it any more.`),
+  'network.keys': (_, { host }) => captionLines(t`${host} received the network encryption keys.`),
   'node.attached': (attachment, { node }) => {
     const count = attachment.addresses.length;
-    const addresses = listed(attachment.addresses.map(withoutPrefixLength));
-    if (count === 0) return say(t`${node} released its overlay IP addresses.`);
-    return say(
+    const addresses = joinNames(attachment.addresses.map(withoutPrefixLength));
+    if (count === 0) return captionLines(t`${node} released its overlay IP addresses.`);
+    return captionLines(
       plural(count, {
         one: `${node} has the overlay IP address ${addresses}.`,
         other: `${node} has the overlay IP addresses ${addresses}.`,
@@ -59,34 +60,37 @@ export const networkSentences: SentenceTable<NetworkPayloads> = {
     );
   },
   'attachment.created': ({ network }, { node }) =>
-    say(t`A standalone container on ${node} was attached to ${network}.`),
+    captionLines(t`A standalone container on ${node} was attached to ${network}.`),
   'attachment.removed': (_, { node }) =>
-    say(t`A standalone container on ${node} was detached from an overlay network.`),
-  'endpoint.enabled': (_, { host, container: task }) => say(t`${host} added ${task} to service discovery.`),
-  'endpoint.disabled': (_, { host, container: task }) => say(t`${host} removed ${task} from service discovery.`),
-  'gossip.member.alive': ({ machine: member }, { host }) => say(t`${host} marked ${member} as alive (gossip).`),
+    captionLines(t`A standalone container on ${node} was detached from an overlay network.`),
+  'endpoint.enabled': (_, { host, container: task }) => captionLines(t`${host} added ${task} to service discovery.`),
+  'endpoint.disabled': (_, { host, container: task }) =>
+    captionLines(t`${host} removed ${task} from service discovery.`),
+  'gossip.member.alive': ({ machine: member }, { host }) =>
+    captionLines(t`${host} marked ${member} as alive (gossip).`),
   'gossip.member.suspect': ({ machine: member }, { host }) =>
-    say(
+    captionLines(
       t`${host} suspects that ${member} has failed (gossip).`,
       t`Its own probes, or those of a node that told it, got no reply.`,
     ),
   'gossip.member.failed': ({ machine: member }, { host }) =>
-    say(t`${host} marked ${member} as failed (gossip).`, t`It stops sending traffic to the tasks there.`),
-  'gossip.member.left': ({ machine: member }, { host }) => say(t`${host} learned that ${member} has left (gossip).`),
+    captionLines(t`${host} marked ${member} as failed (gossip).`, t`It stops sending traffic to the tasks there.`),
+  'gossip.member.left': ({ machine: member }, { host }) =>
+    captionLines(t`${host} learned that ${member} has left (gossip).`),
   'gossip.endpoint': (news, { host, container: task }) => {
-    if (!news.own) return say(endpointNewsText(news, host));
+    if (!news.own) return captionLines(endpointNewsText(news, host));
     const { address, network } = news;
     const isUp = news.what === 'new' || news.what === 'changed';
-    return say(
+    return captionLines(
       isUp
         ? t`${host} announced the IP of ${task} on ${network}, ${address} (gossip).`
         : t`${host} withdrew the endpoint of ${task} on ${network} (gossip).`,
     );
   },
   'gossip.unreadable': ({ from, key }, { host }) =>
-    say(t`${host} cannot decrypt gossip from ${from}.`, t`It does not have key ${key}.`),
+    captionLines(t`${host} cannot decrypt gossip from ${from}.`, t`It does not have key ${key}.`),
   'net.dropped': ({ to, reasonCode, ...lost }, { host }) => {
     const message = messageName(lost.message);
-    return say(t`A message from ${host} to ${to} was lost (${message}).`, linkFailureText(reasonCode));
+    return captionLines(t`A message from ${host} to ${to} was lost (${message}).`, linkFailureText(reasonCode));
   },
 };

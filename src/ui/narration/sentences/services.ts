@@ -2,27 +2,27 @@
 import { t } from '@lingui/core/macro';
 import { changePhrases, changesText } from '../../../diagnosis/words/change-summary.ts';
 import { withoutPrefixLength } from '../../../diagnosis/words/docker-terms.ts';
-import { listed, say } from '../../../diagnosis/words/wording.ts';
+import { captionLines, joinNames } from '../../../diagnosis/words/wording.ts';
 import type { ServicePayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 
 export const serviceSentences: SentenceTable<ServicePayloads> = {
   'service.created': ({ name, replicas }) =>
-    say(t`The service ${name} was created.`, replicas === undefined ? '' : t`Desired replicas: ${replicas}.`),
+    captionLines(t`The service ${name} was created.`, replicas === undefined ? '' : t`Desired replicas: ${replicas}.`),
   'service.updated': ({ name, ...changes }) =>
-    say(
+    captionLines(
       changes.rollback ? t`The service ${name} returned to its previous spec.` : t`The service ${name} has a new spec.`,
       changesText(changePhrases(changes)),
     ),
   'service.rolled-back': ({ name, ...changes }) =>
-    say(
+    captionLines(
       t`The service ${name} returned to its previous spec.`,
       changesText(changePhrases({ ...changes, rollback: true })),
     ),
-  'service.removed': ({ name }) => say(t`The service ${name} was removed.`),
+  'service.removed': ({ name }) => captionLines(t`The service ${name} was removed.`),
   'service.allocated': ({ name, ...endpoint }) => {
-    const [addresses, ports] = [listed(endpoint.addresses.map(withoutPrefixLength)), listed(endpoint.ports)];
-    return say(
+    const [addresses, ports] = [joinNames(endpoint.addresses.map(withoutPrefixLength)), joinNames(endpoint.ports)];
+    return captionLines(
       t`The allocator set up the endpoint of ${name}.`,
       addresses && t`Virtual IP: ${addresses}.`,
       ports && t`Published: ${ports}.`,
@@ -37,21 +37,21 @@ export const serviceSentences: SentenceTable<ServicePayloads> = {
         : '';
     switch (state) {
       case 'updating':
-        return say(t`The rolling update of ${service} started.`);
+        return captionLines(t`The rolling update of ${service} started.`);
       case 'paused':
-        return say(t`The update of ${service} is paused.`, failure);
+        return captionLines(t`The update of ${service} is paused.`, failure);
       case 'completed':
-        return say(t`The update of ${service} is complete.`);
+        return captionLines(t`The update of ${service} is complete.`);
       case 'rollback_started':
-        return say(t`The rollback of ${service} started.`, failure);
+        return captionLines(t`The rollback of ${service} started.`, failure);
       case 'rollback_paused':
-        return say(t`The rollback of ${service} is paused.`, failure);
+        return captionLines(t`The rollback of ${service} is paused.`, failure);
       case 'rollback_completed':
-        return say(t`The rollback of ${service} is complete.`);
+        return captionLines(t`The rollback of ${service} is complete.`);
     }
   },
-  'service.update.started': ({ name }) => say(t`The updater began to replace the tasks of ${name}.`),
-  'service.update.paused': ({ name }) => say(t`The updater stopped replacing the tasks of ${name}.`),
-  'service.update.completed': ({ name }) => say(t`The updater finished replacing the tasks of ${name}.`),
-  'service.update.rolled-back': (_, { service }) => say(t`The updater decided to roll ${service} back.`),
+  'service.update.started': ({ name }) => captionLines(t`The updater began to replace the tasks of ${name}.`),
+  'service.update.paused': ({ name }) => captionLines(t`The updater stopped replacing the tasks of ${name}.`),
+  'service.update.completed': ({ name }) => captionLines(t`The updater finished replacing the tasks of ${name}.`),
+  'service.update.rolled-back': (_, { service }) => captionLines(t`The updater decided to roll ${service} back.`),
 };

@@ -1,7 +1,7 @@
 /** Sentences for traced requests and load generators. */
 import { plural, t } from '@lingui/core/macro';
 import { dropDetailText, dropReasonText } from '../../../diagnosis/words/reasons.ts';
-import { listed, say } from '../../../diagnosis/words/wording.ts';
+import { captionLines, joinNames } from '../../../diagnosis/words/wording.ts';
 import type { TrafficPayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { hopRuleText } from '../hop-rule.ts';
@@ -12,15 +12,18 @@ const MAX_NAMED = 3;
 export const trafficSentences: SentenceTable<TrafficPayloads> = {
   'packet.opened': ({ target }) => {
     const address = target.replace(/:0$/, '');
-    return say(t`A connection to ${address} was opened.`);
+    return captionLines(t`A connection to ${address} was opened.`);
   },
   'packet.hop': ({ ruleCode, machine: node }) => {
     const rule = hopRuleText(ruleCode);
-    return say(node ? t`On ${node}: ${rule}` : rule);
+    return captionLines(node ? t`On ${node}: ${rule}` : rule);
   },
   'packet.answered': ({ by, status }, { names }) => {
     const task = names.container?.(by);
-    return say(task ? t`${task} responded.` : t`The server responded.`, status > 0 ? t`HTTP status: ${status}.` : '');
+    return captionLines(
+      task ? t`${task} responded.` : t`The server responded.`,
+      status > 0 ? t`HTTP status: ${status}.` : '',
+    );
   },
   'packet.failed': ({ why, detailCode, ...failure }) => {
     const reason = dropReasonText(failure.reason);
@@ -29,12 +32,12 @@ export const trafficSentences: SentenceTable<TrafficPayloads> = {
       : why && why !== failure.reason
         ? `${dropReasonText(why)}.`
         : '';
-    return say(t`The request failed (${reason}).`, cause);
+    return captionLines(t`The request failed (${reason}).`, cause);
   },
   'load.started': ({ perSecond, target }) => {
     const all = target.split(' ').filter(Boolean);
-    const targets = listed(all);
-    return say(
+    const targets = joinNames(all);
+    return captionLines(
       plural(perSecond, {
         one: 'Clients started to send # request per second.',
         other: 'Clients started to send # requests per second.',
@@ -42,5 +45,6 @@ export const trafficSentences: SentenceTable<TrafficPayloads> = {
       all.length > 0 && all.length <= MAX_NAMED ? t`They connect to ${targets}.` : '',
     );
   },
-  'load.stopped': ({ sent, failed }) => say(t`The clients stopped.`, t`Requests sent: ${sent}. Failed: ${failed}.`),
+  'load.stopped': ({ sent, failed }) =>
+    captionLines(t`The clients stopped.`, t`Requests sent: ${sent}. Failed: ${failed}.`),
 };

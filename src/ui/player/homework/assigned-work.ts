@@ -3,7 +3,7 @@
 import type { Lesson } from '../../../course/format/lesson.ts';
 import type { ItemResult } from '../../../course/grading/result.ts';
 import { addWork, type StepWork } from '../../../course/grading/score.ts';
-import { isIncident, STEPS } from '../../../course/incidents/incident.ts';
+import { INCIDENT_STEPS, isIncident } from '../../../course/incidents/incident.ts';
 import { type AssignedItem, notStarted, setWork, useLesson } from '../store/lesson-store.ts';
 import { isDiagnosed, versionOf } from './homework-items.ts';
 import { changeStudent, type Homework, homeworkOf, useHomework } from './homework-store.ts';
@@ -45,7 +45,7 @@ export function changeResult(
 /** A student who goes through a fixed incident again loses nothing by its help. */
 export function noteAssignedWork(assigned: AssignedItem, lesson: Lesson, index: number, change: StepWork): void {
   changeResult(assigned, ({ work, guesses = [] }) => {
-    const isOver = isIncident(lesson) && work[STEPS.repair]?.solved && guesses.length > 0;
+    const isOver = isIncident(lesson) && work[INCIDENT_STEPS.repair]?.solved && guesses.length > 0;
     return isOver ? {} : { work: addWork(work, { [index]: change }) };
   });
 }

@@ -7,9 +7,9 @@ import { create } from 'zustand';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { studentSeed } from '../../../course/grading/assignment.ts';
 import { challengeOf, gradedSteps } from '../../../course/grading/challenge.ts';
-import { statedHints } from '../../../course/grading/grade.ts';
+import { claimedHints } from '../../../course/grading/grade.ts';
 import { addWork } from '../../../course/grading/score.ts';
-import { isIncident, STEPS } from '../../../course/incidents/incident.ts';
+import { INCIDENT_STEPS, isIncident } from '../../../course/incidents/incident.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../../protocol/challenge.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { unlessAborted } from '../../state/abortable.ts';
@@ -42,7 +42,7 @@ export interface AssignedChallenge {
 /** Returns the challenge whose recording covers a step. That of an incident begins with the diagnosis. */
 export function challengeAt({ assigned, lesson }: LessonState, index: number): AssignedChallenge | null {
   if (!assigned || !lesson) return null;
-  const step = isIncident(lesson) && index === STEPS.diagnosis ? STEPS.repair : index;
+  const step = isIncident(lesson) && index === INCIDENT_STEPS.diagnosis ? INCIDENT_STEPS.repair : index;
   return gradedSteps(lesson).includes(step) ? { assigned, lesson, step } : null;
 }
 
@@ -75,7 +75,7 @@ async function record(
   metAt?: Micros,
 ): Promise<ChallengeRecording | null> {
   const { sessionNumber } = useCluster.getState();
-  const hints = statedHints(lesson, step, resultOf(assigned));
+  const hints = claimedHints(lesson, step, resultOf(assigned));
   const request = { call: 'record-challenge', hints, ...(metAt !== undefined && { metAt }) } as const;
   const { recording } = await call(request);
   return useCluster.getState().sessionNumber === sessionNumber ? recording : null;

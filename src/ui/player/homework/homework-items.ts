@@ -4,11 +4,11 @@ import type { Lesson } from '../../../course/format/lesson.ts';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import { gradedSteps } from '../../../course/grading/challenge.ts';
-import { type Grade, type GradedItem, type ItemGrade, statedGrade } from '../../../course/grading/grade.ts';
+import { claimedGrade, type Grade, type GradedItem, type ItemGrade } from '../../../course/grading/grade.ts';
 import type { ItemResult } from '../../../course/grading/result.ts';
-import { schemeOf } from '../../../course/grading/roster.ts';
+import { markingSchemeOf } from '../../../course/grading/roster.ts';
 import { isSameLayout, layoutOf } from '../../../course/grading/work.ts';
-import { isIncident, STEPS, withoutPointRules } from '../../../course/incidents/incident.ts';
+import { INCIDENT_STEPS, isIncident, withoutPointRules } from '../../../course/incidents/incident.ts';
 import { cached } from '../../../lib/cached.ts';
 import { lessonSources } from '../store/course.ts';
 import type { ItemVersion, StudentWork } from './homework-storage.ts';
@@ -23,7 +23,7 @@ export function itemsOf(assignment: Assignment): readonly GradedItem[] | BadLess
 
 function readItems(assignment: Assignment): readonly GradedItem[] | BadLesson {
   try {
-    const { items } = schemeOf(assignment, (id) => lessonSources.get(id));
+    const { items } = markingSchemeOf(assignment, (id) => lessonSources.get(id));
     return items.map((item) => (isIncident(item.lesson) ? { ...item, lesson: withoutPointRules(item.lesson) } : item));
   } catch (error) {
     if (error instanceof BadLesson) return error;
@@ -69,14 +69,14 @@ export function itemsToHandIn(homework: Homework): StudentWork['items'] {
 
 /** Returns true if the points of a graded step are decided, so that its recording must stay as it is. */
 export function isSettled(lesson: Lesson, step: number, { work }: Pick<ItemResult, 'work'>): boolean {
-  const wasCauseShown = isIncident(lesson) && work[STEPS.diagnosis]?.shown;
+  const wasCauseShown = isIncident(lesson) && work[INCIDENT_STEPS.diagnosis]?.shown;
   return Boolean(work[step]?.solved || work[step]?.shown || wasCauseShown);
 }
 
 /** Returns true if the student has named the cause of an incident, or has had it shown. */
 export function isDiagnosed(lesson: Lesson, { work, guesses = [] }: ItemResult): boolean {
   if (!isIncident(lesson)) return false;
-  return work[STEPS.diagnosis]?.shown === true || lesson.causes.some((cause) => guesses.includes(cause));
+  return work[INCIDENT_STEPS.diagnosis]?.shown === true || lesson.causes.some((cause) => guesses.includes(cause));
 }
 
 export interface ItemStanding extends GradedItem {
@@ -95,7 +95,7 @@ export interface Standing {
 
 export function standingOf(homework: Homework): Standing {
   const readable = readableItems(homework.assignment);
-  const grade = statedGrade(readable, { items: itemsToHandIn(homework) });
+  const grade = claimedGrade(readable, { items: itemsToHandIn(homework) });
   const items = readable.map((item, index) => itemStanding(homework, item, grade.items[index]!));
   return { items, grade, isComplete: items.length > 0 && items.every(({ state }) => state === 'done') };
 }
@@ -114,9 +114,9 @@ function itemStanding(student: StudentWork, item: GradedItem, grade: ItemGrade):
   ];
   // A learning platform keeps only the work, which shows how far the student has come at least.
   const passed = [...lesson.steps.keys()].map((step) => (work[step]?.solved ? step + 1 : work[step] ? step : 0));
-  const furthest = Math.max(reached, diagnosed ? STEPS.repair : 0, ...passed);
-  const mustDiagnose = isIncident(lesson) && !diagnosed && !work[STEPS.repair]?.solved;
-  const step = mustDiagnose ? STEPS.diagnosis : Math.min(furthest, length, ...open);
+  const furthest = Math.max(reached, diagnosed ? INCIDENT_STEPS.repair : 0, ...passed);
+  const mustDiagnose = isIncident(lesson) && !diagnosed && !work[INCIDENT_STEPS.repair]?.solved;
+  const step = mustDiagnose ? INCIDENT_STEPS.diagnosis : Math.min(furthest, length, ...open);
   const isDone = open.length === 0 && (grade.total > 0 || step === length);
   return { ...item, grade, step, state: isDone ? 'done' : 'started' };
 }

@@ -2,7 +2,7 @@
 
 import type { Step } from '../../../course/format/lesson.ts';
 import { goalFlags } from '../../../course/goals/goal-flags.ts';
-import { withSettledRemarks } from '../../../course/goals/settled.ts';
+import { withSettledFeedback } from '../../../course/goals/settled.ts';
 import { type StepState, StepWatch } from '../../../course/goals/step-watch.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -51,7 +51,7 @@ export function watchGoals(): void {
   if (!step || !start || !history || !snapshot) return;
   watching = newWatch({ step, start: { ...history.start, snapshot: start }, shown: withMoment(snapshot) });
   parked = null;
-  showGoals(withSettledRemarks(watching.watch.state, notStarted.watched, false));
+  showGoals(withSettledFeedback(watching.watch.state, notStarted.watched, false));
   publishRequests(watching);
   if (start !== snapshot) observe();
 }
@@ -122,7 +122,7 @@ function observe(): void {
   const isSettled = hasActionSettled();
   if (isSettled && !watching.wasSettled) watch.noteSettled();
   watching.wasSettled = isSettled;
-  const seen = withSettledRemarks(watch.observe(snapshot, fresh), useLesson.getState().watched, isSettled);
+  const seen = withSettledFeedback(watch.observe(snapshot, fresh), useLesson.getState().watched, isSettled);
   publishRequests(watching);
   const watched: StepState =
     step.puzzle && !precedes(start, shown) ? { ...notStarted.watched, foul: 'before-start' } : seen;

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { type CauseId, causes } from '../../../course/incidents/causes.ts';
 import { changesBetween } from '../../../course/incidents/changes.ts';
-import { type Incident, isIncident, STEPS } from '../../../course/incidents/incident.ts';
+import { INCIDENT_STEPS, type Incident, isIncident } from '../../../course/incidents/incident.ts';
 import { maskSnapshot } from '../../../course/incidents/mask.ts';
 import { hintCost, pointsFor } from '../../../course/incidents/points.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -42,7 +42,7 @@ import { noteSolutionShown } from './lesson-record.ts';
 
 /** Returns true while the learner has yet to name the cause of an incident. */
 export function isDiagnosing({ lesson, reached }: LessonState): boolean {
-  return lesson !== null && isIncident(lesson) && reached === STEPS.diagnosis;
+  return lesson !== null && isIncident(lesson) && reached === INCIDENT_STEPS.diagnosis;
 }
 
 /** Masks the cluster if the current lesson is an incident whose cause has not been named. */
@@ -98,7 +98,7 @@ export function resumeIncident(saved: unknown): void {
   replaceAttempt(attempt);
   if (attempt.wasShown) markSolutionShown();
   if (!assigned) updateVisit(reached, { cluesShown: attempt.hints[reached] ?? 0 });
-  if (reached >= STEPS.debrief && !attempt.fix) void recordFix();
+  if (reached >= INCIDENT_STEPS.debrief && !attempt.fix) void recordFix();
 }
 
 function elapsedSeconds(): number {
@@ -153,7 +153,7 @@ function awardPoints({ id, formerId, level }: Incident): void {
 /** Copies the help that was used into the attempt. Restarting a step takes none of it back. */
 function noteHelp(state: LessonState): void {
   const attempt = useIncident.getState();
-  const hints = [STEPS.diagnosis, STEPS.repair].map((step) =>
+  const hints = [INCIDENT_STEPS.diagnosis, INCIDENT_STEPS.repair].map((step) =>
     Math.max(attempt.hints[step] ?? 0, visitOf(state, step).cluesShown),
   );
   if (hints.some((count, step) => count !== attempt.hints[step])) noteHints(hints);
@@ -166,7 +166,7 @@ function attemptToBegin({ lesson, assigned }: LessonState): Attempt {
   const { guesses = [], work } = resultOf(assigned);
   const named = guesses.filter((guess): guess is CauseId => Object.hasOwn(causes, guess));
   const wrongGuesses = named.filter((guess) => !lesson.causes.includes(guess));
-  const hints = [STEPS.diagnosis, STEPS.repair].map((step) => work[step]?.hints ?? 0);
+  const hints = [INCIDENT_STEPS.diagnosis, INCIDENT_STEPS.repair].map((step) => work[step]?.hints ?? 0);
   return { ...newAttempt, wrongGuesses, hints, wasShown: Object.values(work).some(({ shown }) => shown) };
 }
 
@@ -174,9 +174,9 @@ useLesson.subscribe((state, before) => {
   const { lesson, reached, busy } = state;
   if (lesson !== before.lesson || busy === 'beginning') return replaceAttempt(attemptToBegin(state));
   if (!lesson || !isIncident(lesson)) return;
-  if (before.busy === 'beginning' && reached < STEPS.debrief) void recordStart();
-  if (reached === STEPS.debrief && before.reached < reached) void recordFix();
+  if (before.busy === 'beginning' && reached < INCIDENT_STEPS.debrief) void recordStart();
+  if (reached === INCIDENT_STEPS.debrief && before.reached < reached) void recordFix();
   if (useIncident.getState().result) return;
   noteHelp(state);
-  if (reached === STEPS.repair && visitOf(state, reached).isDone) awardPoints(lesson);
+  if (reached === INCIDENT_STEPS.repair && visitOf(state, reached).isDone) awardPoints(lesson);
 });

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { resolveFault } from '../../../course/format/fault-text.ts';
-import { joinTokens, type Move, moveOf, withRoles } from '../../../course/format/move.ts';
+import { joinTokens, type Move, parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setClientRate } from '../../actions/quick-actions.ts';
 import { setPlaying } from '../../actions/time-control.ts';
@@ -27,7 +27,9 @@ export async function runSetup(setup: readonly string[], signal: AbortSignal): P
   await advance(((Math.floor(now / 1e6) + 1) * 1e6 - now) / 1e6);
   for (const text of setup) {
     signal.throwIfAborted();
-    const move = text.includes('{{') ? withRoles(moveOf(text), await latestSnapshot()) : moveOf(text);
+    const move = text.includes('{{')
+      ? resolveHostPlaceholders(parseMove(text), await latestSnapshot())
+      : parseMove(text);
     await performQuietly(move);
   }
 }

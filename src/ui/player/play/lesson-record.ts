@@ -4,7 +4,7 @@
  */
 
 import type { Lesson } from '../../../course/format/lesson.ts';
-import { addWork, helpIn, isRight, type StepWork, scoreOf } from '../../../course/grading/score.ts';
+import { addWork, countHelp, isRight, type StepWork, scoreOf } from '../../../course/grading/score.ts';
 import { layoutOf } from '../../../course/grading/work.ts';
 import type { AskedQuestion } from '../../../course/steps/answer-order.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
@@ -81,9 +81,9 @@ function noteWork(index: number, change: StepWork): void {
   const { assigned, lesson } = get();
   noteUserWork();
   if (assigned && lesson) return noteAssignedWork(assigned, lesson, index, change);
-  const before = helpIn(get().work);
+  const before = countHelp(get().work);
   const work = addWork(get().work, { [index]: change });
-  const after = helpIn(work);
+  const after = countHelp(work);
   setWork(work);
   updateResult(({ hints, solutions }) => ({
     hints: hints + after.hints - before.hints,

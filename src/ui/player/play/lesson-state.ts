@@ -2,10 +2,10 @@
 
 import { readDrift } from '../../../course/dead-ends/drift.ts';
 import { completingStep, type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
-import { type Move, moveOf, withRoles } from '../../../course/format/move.ts';
-import { INCIDENTS, incident, isIncident, STEPS } from '../../../course/incidents/incident.ts';
+import { type Move, parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
+import { INCIDENT_COUNT, INCIDENT_STEPS, incident, isIncident } from '../../../course/incidents/incident.ts';
 import { isPuzzle } from '../../../course/outline.ts';
-import { isWatchedToEnd } from '../../../course/steps/verdict.ts';
+import { mustWatchToEnd } from '../../../course/steps/prediction-timing.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { setPlaying } from '../../actions/time-control.ts';
@@ -318,7 +318,7 @@ export async function resumeLesson(
 }
 
 /** Starts a random incident, or the one with the given number, optionally of one level. */
-export function beginIncident(level?: number, number = Math.floor(Math.random() * INCIDENTS)): Promise<void> {
+export function beginIncident(level?: number, number = Math.floor(Math.random() * INCIDENT_COUNT)): Promise<void> {
   return beginLesson(incident(number, level));
 }
 
@@ -344,7 +344,7 @@ export const enterStep = (index: number): void => void outsideStory(() => openSt
 
 function openStep(index: number): void {
   const { lesson, reached, visits } = get();
-  const isRepair = lesson !== null && isIncident(lesson) && index === STEPS.repair;
+  const isRepair = lesson !== null && isIncident(lesson) && index === INCIDENT_STEPS.repair;
   if (!lesson) return;
   if (index < reached || visits[index]) return revisit(index);
   if (!isRepair && challengeAt(get(), index)) void keepingFiles(() => enterChallenge(lesson, index));
@@ -405,7 +405,7 @@ function startVisit(index: number, saved?: Partial<Visit>): void {
   if (!isResumed) advanceToStep(index);
   updateVisit(index, { start, history, solvedIn: undefined, hasRunSolution: false });
   // A lesson may have been saved between meeting its goals and the end of its story.
-  updateVisit(index, { isUnfolding: isResumed && isWatchedToEnd(lesson, index), story: undefined });
+  updateVisit(index, { isUnfolding: isResumed && mustWatchToEnd(lesson, index), story: undefined });
   updateVisit(index, { isDone: step?.goals ? isResumed && wereGoalsMet() : !isDiagnosing(get()) });
   if (!get().review) watchGoals();
   noteStory();
@@ -418,7 +418,7 @@ async function playOpening(signal: AbortSignal): Promise<void> {
   runTime(step.time);
   // The cluster of a graded challenge has been prepared with these actions.
   if (step.run && !challengeAt(get(), get().stepIndex)) {
-    await playMoves(step.run.map(moveOf), 'running', signal);
+    await playMoves(step.run.map(parseMove), 'running', signal);
     await unlessAborted(signal, noteOpened());
     // On a phone, a command has put the terminal in front of a text that has not been read yet.
     choosePanel('lesson');
@@ -441,7 +441,7 @@ const SHOWN_MOVE_MS = 1500;
 async function playMoves(moves: readonly Move[], busy: 'running' | 'showing', signal: AbortSignal): Promise<void> {
   const { start } = visitOf(get());
   setBusy(busy);
-  const resolved = start ? moves.map((move) => withRoles(move, start)) : moves;
+  const resolved = start ? moves.map((move) => resolveHostPlaceholders(move, start)) : moves;
   if (busy === 'showing') interruptHosts(resolved);
   try {
     await unlessAborted(signal, performAll(resolved, signal, busy === 'showing' ? SHOWN_MOVE_MS : 0));
@@ -497,7 +497,7 @@ async function rewindStep(signal: AbortSignal): Promise<void> {
     await storeUntil(() => shownEventCount() <= eventCount, signal);
   }
   startVisit(stepIndex);
-  const moves = [...(step.run ?? []).map(moveOf), ...solutionOf(step)];
+  const moves = [...(step.run ?? []).map(parseMove), ...solutionOf(step)];
   // A step without actions fails every rehearsal, which then says nothing about the cluster.
   const isStuck =
     !isIncident(lesson) && (moves.length > 0 || hasDrifted()) && !(await unlessAborted(signal, wouldComplete(moves)));

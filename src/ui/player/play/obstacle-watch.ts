@@ -4,7 +4,7 @@
  * and then stays for as long as it is true.
  */
 
-import { DriftWatch, driftAt } from '../../../course/dead-ends/drift.ts';
+import { DriftWatch, initialDrift } from '../../../course/dead-ends/drift.ts';
 import { obstacleOf } from '../../../course/dead-ends/obstacle.ts';
 import { type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
@@ -41,7 +41,7 @@ export function watchObstacles(lesson: Lesson, index: number, start: Snapshot): 
   const step = lesson.steps[index];
   if (!step || isIncident(lesson)) return;
   const { drifts } = useObstacle.getState();
-  const drift = drifts[index] ?? watching?.watch.drift ?? driftAt(start);
+  const drift = drifts[index] ?? watching?.watch.drift ?? initialDrift(start);
   const watch = new DriftWatch(lesson, index, start, drift);
   watch.observe(start, false);
   watching = { step, watch, wasDone: false, rehearsed: null, isRehearsing: false };

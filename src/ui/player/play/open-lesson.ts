@@ -1,7 +1,7 @@
 /** Opens a lesson from a link or from the Learn dialog. */
 
 import { completingStep, type Lesson } from '../../../course/format/lesson.ts';
-import { firstOpenStep } from '../../../course/grading/score.ts';
+import { firstUnfinishedStep } from '../../../course/grading/score.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { isPuzzle } from '../../../course/outline.ts';
 import { unlessAborted } from '../../state/abortable.ts';
@@ -62,7 +62,9 @@ function earnedStep(lesson: Lesson): number {
   const { progress } = useLesson.getState();
   const { id, attempt, steps } = lesson;
   const limit =
-    attempt === undefined ? steps.length : firstOpenStep(lesson, savedWork(progress.results?.[id], lesson, attempt));
+    attempt === undefined
+      ? steps.length
+      : firstUnfinishedStep(lesson, savedWork(progress.results?.[id], lesson, attempt));
   return Math.min(stepToContinue(id, steps.length, progress), limit);
 }
 

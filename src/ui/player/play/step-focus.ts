@@ -6,7 +6,7 @@ import { isIncident } from '../../../course/incidents/incident.ts';
 import { termsInLesson } from '../../../course/steps/introductions.ts';
 import { namedParts } from '../../../course/steps/named-parts.ts';
 import { needsSidebar } from '../../../course/steps/sidebar-need.ts';
-import { hiddenParts, STORY_PARTS } from '../../../course/steps/step-parts.ts';
+import { FOLLOW_PARTS, hiddenParts } from '../../../course/steps/step-parts.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { historyKey, useCluster } from '../../state/cluster-store.ts';
 import { releaseStepRows } from '../../state/dock.ts';
@@ -44,7 +44,7 @@ function partsToHide(): PagePart[] {
   // Time pauses at each caption until its Next is pressed.
   if (useStories.getState().stepByStep) revealed.push('caption', 'story');
   if (detour === 'trouble') revealed.push('caption');
-  if (isFollowing({ snapshot })) revealed.push(...STORY_PARTS);
+  if (isFollowing({ snapshot })) revealed.push(...FOLLOW_PARTS);
   return hidden.filter((part) => !revealed.includes(part));
 }
 

@@ -1,7 +1,7 @@
 /** Plays a step that the learner has already done, so that a lesson can continue after it. */
 
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
-import { moveOf, withRoles } from '../../../course/format/move.ts';
+import { parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import { StepWatch } from '../../../course/goals/step-watch.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setPlaying } from '../../actions/time-control.ts';
@@ -29,8 +29,8 @@ export async function replayStep(step: Step, signal: AbortSignal): Promise<Snaps
     lastEvent = fresh.at(-1)?.id ?? lastEvent;
     watch.observe(snapshot, fresh);
   };
-  for (const written of [...(step.run ?? []).map(moveOf), ...solutionOf(step)]) {
-    const move = withRoles(written, start);
+  for (const written of [...(step.run ?? []).map(parseMove), ...solutionOf(step)]) {
+    const move = resolveHostPlaceholders(written, start);
     const output = await performQuietly(move);
     if (move.kind === 'command') {
       watch.noteCommand(move.host, move.command);

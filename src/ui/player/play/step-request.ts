@@ -1,6 +1,6 @@
 /** Follows the request of a step with `follow`, and ends any followed request or replay before the lesson acts. */
 
-import { looksBack, requestToFollow } from '../../../course/steps/request-to-follow.ts';
+import { explainsEarlierRequest, requestToFollow } from '../../../course/steps/request-to-follow.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { AFTERMATH_SECONDS, followRequest, isOpeningStory, leaveStory } from '../../actions/follow-request.ts';
 import { isReplaying, leaveReplay } from '../../actions/replay-story.ts';
@@ -47,7 +47,7 @@ export function isAboutToFollow(): boolean {
 /** Called when the cluster of the step that is open is shown. */
 export function followEarlierRequest(): void {
   const step = stepOf(get());
-  if (!step?.follow || !looksBack(step)) return;
+  if (!step?.follow || !explainsEarlierRequest(step)) return;
   due = { host: null, since: 0 };
   check();
 }
@@ -61,7 +61,8 @@ function noteCommand(host: string): void {
   const shownAt = snapshot?.followed ? time.newest : snapshot?.now;
   // The commands of Show me, or of `run`, count as one.
   const since = (state.busy ? due?.since : null) ?? shownAt ?? 0;
-  due = step?.follow && !looksBack(step) && !isSolved && state.busy !== 'beginning' ? { host, since } : null;
+  due =
+    step?.follow && !explainsEarlierRequest(step) && !isSolved && state.busy !== 'beginning' ? { host, since } : null;
 }
 
 /** The story would give an open question's answer away, and would hold up the lesson's own actions. */

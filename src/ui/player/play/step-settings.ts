@@ -1,6 +1,6 @@
 /** Works out what a step asks of the page. */
 import { buttonsOf, type Lesson, type LessonPanel, type LessonView, type Step } from '../../../course/format/lesson.ts';
-import { moveOf, withRoles } from '../../../course/format/move.ts';
+import { parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 
 export interface StepSettings {
@@ -20,7 +20,7 @@ export interface StepSettings {
 export function settingsOf(lesson: Lesson, index: number, start: Snapshot): StepSettings {
   const step = lesson.steps[index]!;
   const resolve = (text: string): string => {
-    const move = withRoles({ kind: 'command', host: text, command: '' }, start);
+    const move = resolveHostPlaceholders({ kind: 'command', host: text, command: '' }, start);
     return move.kind === 'command' ? move.host : text;
   };
   const host = step.host ?? firstCommandHost(step);
@@ -57,7 +57,7 @@ function usesTerminal(step: Step | undefined): boolean {
   );
 }
 
-const isCommand = (text: string): boolean => moveOf(text).kind === 'command';
+const isCommand = (text: string): boolean => parseMove(text).kind === 'command';
 
 function firstCommandHost(step: Step): string | undefined {
   return buttonsOf(step).find((move) => move.kind === 'command')?.host;

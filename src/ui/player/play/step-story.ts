@@ -3,7 +3,7 @@
  * is over. With `time: decisions`, the story also waits for the learner at each decision.
  */
 import { hasSettled } from '../../../course/goals/settled.ts';
-import { isWatchedToEnd } from '../../../course/steps/verdict.ts';
+import { mustWatchToEnd } from '../../../course/steps/prediction-timing.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { setStepByDecision } from '../../actions/step-by-step.ts';
@@ -31,7 +31,7 @@ export function noteStory(): void {
   const [state, cluster] = [useLesson.getState(), useCluster.getState()];
   const { lesson, reached, review, busy } = state;
   const [visit, { snapshot }] = [state.visits[reached], cluster];
-  if (!lesson || !visit?.start || !snapshot || !isWatchedToEnd(lesson, reached) || isWatched(state, reached)) return;
+  if (!lesson || !visit?.start || !snapshot || !mustWatchToEnd(lesson, reached) || isWatched(state, reached)) return;
   if (review || busy === 'beginning' || (isPast(cluster) && !isFollowing(cluster))) return;
   const story = storySince(visit.start, snapshot);
   const isUnfolding = busy === 'showing' || isUnderWay(cluster, snapshot, story);

@@ -1,11 +1,11 @@
 /** Plays a lesson that has just been saved, because its file is about to be shared. */
 import { type JSX, useMemo } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
-import { fileOf } from '../../../course/format/lesson-formats.ts';
+import { lessonFileOf } from '../../../course/format/lesson-formats.ts';
 import { tidied } from '../store/user-lessons.ts';
 import { PlaytestReport } from './playtest-report.tsx';
 
 export function SavedFileReport({ lesson }: { lesson: Lesson }): JSX.Element {
-  const file = useMemo(() => fileOf(tidied(lesson)).text, [lesson]);
+  const file = useMemo(() => lessonFileOf(tidied(lesson)).text, [lesson]);
   return <PlaytestReport title={tidied(lesson).title} file={file} />;
 }

@@ -1,12 +1,12 @@
 /** Fetches the files that a sheet's commands lack: from beside the sheet, or from where it clones or downloads them. */
 import { t } from '@lingui/core/macro';
-import { flatten } from '../../../course/sheets/command-shapes.ts';
-import { commandsOf } from '../../../course/sheets/commands.ts';
+import { normalizeCommand } from '../../../course/sheets/command-shapes.ts';
+import { splitCommands } from '../../../course/sheets/commands.ts';
 import { COMPOSE_NAMES } from '../../../course/sheets/file-shapes.ts';
 import type { Files } from '../../../course/sheets/running/file-offers.ts';
-import { downloadOf } from '../../../course/sheets/running/lacks.ts';
-import type { Part } from '../../../course/sheets/sheet.ts';
-import { filesUsedBy, filesUsedIn, joined, pathsWithin } from '../../../course/sheets/wanted-files.ts';
+import { downloadOf } from '../../../course/sheets/running/missing-dependencies.ts';
+import type { SheetPart } from '../../../course/sheets/sheet.ts';
+import { filesUsedBy, filesUsedIn, pathsWithin, resolvePath } from '../../../course/sheets/wanted-files.ts';
 import { readClone } from '../../../protocol/repositories.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import { fetchFile, fetchText, NotFound, RateLimited } from '../../actions/fetch-text.ts';
@@ -31,10 +31,10 @@ export interface FileSource {
 }
 
 /** `directory` is the terminal's. Returns null if there is nowhere to fetch from. */
-export function sourceOf(lack: Lack, part: Part, directory: string, { saved, sheet }: Open): FileSource | null {
+export function sourceOf(lack: Lack, part: SheetPart, directory: string, { saved, sheet }: Open): FileSource | null {
   const at = sheet.parts.findIndex(({ id }) => id === part.id);
-  const commands = (parts: readonly Part[]): string[] =>
-    parts.flatMap(({ kind, text }) => (kind === 'command' ? commandsOf(text) : []));
+  const commands = (parts: readonly SheetPart[]): string[] =>
+    parts.flatMap(({ kind, text }) => (kind === 'command' ? splitCommands(text) : []));
   const source = (address: string, isBeside: boolean, get: (crawl: Crawl) => Promise<unknown>): FileSource => ({
     host: new URL(address).host,
     isBeside,
@@ -53,7 +53,7 @@ export function sourceOf(lack: Lack, part: Part, directory: string, { saved, she
     return source(url.href, false, (crawl) => crawl.download(rawAddress(url) ?? url, download.path));
   }
   const clone = commands([...sheet.parts.slice(0, Math.max(0, at)), part])
-    .map((command) => readClone(/^git (clone [^;&|]+)/.exec(flatten(command))?.[1]?.trim().split(' ') ?? []))
+    .map((command) => readClone(/^git (clone [^;&|]+)/.exec(normalizeCommand(command))?.[1]?.trim().split(' ') ?? []))
     .findLast((one) => one && (lack.kind === 'file' || one.url === lack.name));
   const cloned = clone && rootOfClone(clone.url);
   if (lack.kind === 'repository') {
@@ -135,7 +135,7 @@ class Crawl implements Fetched {
           // A missing directory is there if the sheet's files are in it.
           const inside = pathsWithin(name, others);
           const wanted = inside.length > 0 ? inside.map((one) => `${path}/${one}`) : [path];
-          if (joined('', path) !== path) continue;
+          if (resolvePath('', path) !== path) continue;
           await this.add(root + base, wanted, name.slice(0, -path.length));
           if (Object.keys(this.files).length === 0) continue;
           await this.add(roots[0]!, others);

@@ -1,7 +1,7 @@
 /** Carries a user's corrections and ticks over to a new version of their sheet, in which the blocks may have moved. */
 import { diffArrays } from 'diff';
 import { readSheet } from '../../../course/sheets/read-sheet.ts';
-import type { Part, SheetBlock, SheetDocument } from '../../../course/sheets/sheet.ts';
+import type { SheetBlock, SheetDocument, SheetPart } from '../../../course/sheets/sheet.ts';
 
 type ByPart<Row> = Readonly<Record<string, Row>>;
 
@@ -36,14 +36,14 @@ export function revisedSheet<End>(
 /** The same command on another page is another block. */
 const keyIn =
   ({ pages = [] }: SheetDocument) =>
-  ({ text, page }: Part): string =>
+  ({ text, page }: SheetPart): string =>
     `${pages[page - 1]?.location ?? ''} ${text}`;
 
-const partsOf = (document: SheetDocument): Part[] =>
+const partsOf = (document: SheetDocument): SheetPart[] =>
   readSheet({ ...document, corrections: {} }).blocks.flatMap(partsIn);
 
 /** Includes the commands within sentences. */
-function partsIn(block: SheetBlock): readonly Part[] {
+function partsIn(block: SheetBlock): readonly SheetPart[] {
   if (block.kind === 'code') return block.parts;
   if (block.kind === 'quote') return block.blocks.flatMap(partsIn);
   if (block.kind === 'list') return block.items.flat().flatMap(partsIn);

@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
 import { readSheet } from '../../../course/sheets/read-sheet.ts';
 import type { SheetDocument } from '../../../course/sheets/sheet.ts';
-import { setupProblem, startOf } from '../../../course/sheets/sheet-start.ts';
+import { scenarioOfSheet, setupProblem } from '../../../course/sheets/sheet-scenario.ts';
 import type { AutosaveSummary, SavedView } from '../../../protocol/autosave.ts';
 import { LACK_KINDS } from '../../../protocol/sheet-trial.ts';
 import { fetchLinked } from '../../actions/fetch-text.ts';
@@ -121,7 +121,7 @@ async function beginSheet(saved: SavedSheet, moment?: string): Promise<void> {
     document: { ...saved.document, values: {}, begun: undefined, hasFormat1Parts: keepsParts },
   });
   const title = titleOf(open.sheet);
-  const start = { ...startOf(open.sheet, saved.document), title };
+  const start = { ...scenarioOfSheet(open.sheet, saved.document), title };
   closeDialog();
   const { ended } = enterActivity({ kind: 'sheet', address: saved.address, moment }, title);
   await duringActivity(async (signal) => {

@@ -1,9 +1,9 @@
 /** The lab sheet that is open, with the user's corrections and progress. The activity saves it with its cluster. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import { commandsOf } from '../../../course/sheets/commands.ts';
+import { splitCommands } from '../../../course/sheets/commands.ts';
 import { readSheet } from '../../../course/sheets/read-sheet.ts';
-import type { Part, Sheet, SheetDocument } from '../../../course/sheets/sheet.ts';
+import type { Sheet, SheetDocument, SheetPart } from '../../../course/sheets/sheet.ts';
 import type { PartVerdict } from '../../../protocol/sheet-trial.ts';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { saveActivityDetails, useActivity } from '../../state/activity/activity.ts';
@@ -82,12 +82,13 @@ function changeDocument(change: (document: SheetDocument) => Partial<SheetDocume
 
 /** With null, the part is again what the sheet says. */
 export function correctPart(id: string, change: SheetDocument['corrections'][string] | null): void {
-  const partNow = (): Part | undefined => useSheet.getState().open?.sheet.parts.find((part) => part.id === id);
+  const partNow = (): SheetPart | undefined => useSheet.getState().open?.sheet.parts.find((part) => part.id === id);
   const [old, end] = [partNow(), useSheet.getState().ends[id]];
   changeDocument(({ corrections: { [id]: before, ...others } }) => ({
     corrections: change ? { ...others, [id]: { ...before, ...change } } : others,
   }));
-  const done = (part?: Part): string => JSON.stringify([part?.host, commandsOf(part?.text ?? '').slice(0, end?.next)]);
+  const done = (part?: SheetPart): string =>
+    JSON.stringify([part?.host, splitCommands(part?.text ?? '').slice(0, end?.next)]);
   changePart(id, { is: 'corrected', keepsProgress: done(old) === done(partNow()) });
 }
 

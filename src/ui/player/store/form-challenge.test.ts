@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import { buttonsOf, type Lesson, type Step } from '../../../course/format/lesson.ts';
-import { asForm, fileOf, readLessonFile } from '../../../course/format/lesson-formats.ts';
+import { lessonFileOf, readLessonFile, toEditorForm } from '../../../course/format/lesson-formats.ts';
 import { gradedSteps } from '../../../course/grading/challenge.ts';
 import { withSolutionAsButtons } from './form-challenge.ts';
 import { draftProblem, readStoredLessons, storedForm, tidied } from './user-lessons.ts';
@@ -19,13 +19,13 @@ test('a challenge of the form survives the storage', () => {
 });
 
 test('its file is graded and shows no buttons, and opens in the form as it was', () => {
-  const { text, extension } = fileOf(tidied(recorded));
+  const { text, extension } = lessonFileOf(tidied(recorded));
   const opened = readLessonFile(text, 'own-a');
   expect(extension).toBe('md');
   expect(gradedSteps(opened)).toEqual([0]);
   expect(buttonsOf(opened.steps[0]!)).toEqual([]);
   expect(opened.steps[0]!.solution).toEqual(['node1: docker service scale -d web=2', 'wait 5']);
-  expect(asForm(opened)!.steps.map(withSolutionAsButtons)).toEqual([step]);
+  expect(toEditorForm(opened)!.steps.map(withSolutionAsButtons)).toEqual([step]);
 });
 
 test('a challenge without a goal or with an invalid button is reported', () => {

@@ -1,18 +1,18 @@
 /** The editor's form keeps the solution of a challenge as buttons in its text, where recording adds them. Students must not see those. */
-import { buttonsOf, piecesOf, type Step } from '../../../course/format/lesson.ts';
-import { unreadableButton } from '../../../course/format/lesson-file.ts';
+import { buttonsOf, type Step, splitParagraph } from '../../../course/format/lesson.ts';
+import { firstInvalidButton } from '../../../course/format/lesson-file.ts';
 import { writeMove } from '../../../course/format/markdown/write-markdown.ts';
 
 /** Turns the buttons of a challenge into its solution. A step with an invalid button stays as it is. */
 export function withHiddenSolution(step: Step): Step {
-  if (step.kind !== 'challenge' || step.solution || unreadableButton(step.text) !== null) return step;
+  if (step.kind !== 'challenge' || step.solution || firstInvalidButton(step.text) !== null) return step;
   const solution = buttonsOf(step).map(writeMove);
   const text = step.text.map(withoutButtons).filter((paragraph) => paragraph !== '');
   return solution.length > 0 ? { ...step, text, solution } : step;
 }
 
 function withoutButtons(paragraph: string): string {
-  const pieces = piecesOf(paragraph).filter((piece) => piece.kind !== 'move');
+  const pieces = splitParagraph(paragraph).filter((piece) => piece.kind !== 'move');
   return pieces
     .map(({ kind, text }) => (kind === 'code' ? `\`${text}\`` : text))
     .join('')
@@ -23,6 +23,6 @@ function withoutButtons(paragraph: string): string {
 export function withSolutionAsButtons(step: Step): Step {
   const { solution, ...rest } = step;
   if (step.kind !== 'challenge' || !solution || solution.some((move) => /[\]\n]/.test(move))) return step;
-  if (unreadableButton(step.text) !== null || buttonsOf(step).length > 0) return step;
+  if (firstInvalidButton(step.text) !== null || buttonsOf(step).length > 0) return step;
   return { ...rest, text: [...step.text, ...solution.map((move) => `[${move}]`)] };
 }

@@ -1,7 +1,7 @@
 /** Saves a lesson as a file. */
 
 import type { Lesson } from '../../../course/format/lesson.ts';
-import { fileOf } from '../../../course/format/lesson-formats.ts';
+import { lessonFileOf } from '../../../course/format/lesson-formats.ts';
 import { downloadText } from '../../components/download.ts';
 import { tidied } from './user-lessons.ts';
 
@@ -12,6 +12,6 @@ export function saveAsFile(lesson: Lesson): void {
     .replace(/[^\p{L}\d]+/gu, '-')
     .replace(/^-|-$/g, '')
     .slice(0, 60);
-  const { text, extension, type } = fileOf(whole);
+  const { text, extension, type } = lessonFileOf(whole);
   downloadText(`${name || 'lesson'}.lesson.${extension}`, text, type);
 }

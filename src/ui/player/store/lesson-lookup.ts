@@ -2,7 +2,7 @@
 
 import type { Lesson, Prediction } from '../../../course/format/lesson.ts';
 import { readMarkdownLesson } from '../../../course/format/markdown/read-markdown.ts';
-import { firstOpenStep } from '../../../course/grading/score.ts';
+import { firstUnfinishedStep } from '../../../course/grading/score.ts';
 import { incidentWithId } from '../../../course/incidents/incident.ts';
 import { type AskedQuestion, answerOrder } from '../../../course/steps/answer-order.ts';
 import { type CourseChapter, courseLesson, pathOf } from './course.ts';
@@ -36,7 +36,7 @@ export function lessonToResume(id: string, attempt = 0, step = 0): Lesson | unde
   if (lesson?.attempt === undefined) return lesson;
   const result = useLesson.getState().progress.results?.[id];
   const isLatest = attempt >= (result?.attempt ?? 0);
-  return isLatest && step <= firstOpenStep(lesson, savedWork(result, lesson, attempt)) ? lesson : undefined;
+  return isLatest && step <= firstUnfinishedStep(lesson, savedWork(result, lesson, attempt)) ? lesson : undefined;
 }
 
 export function chapterOf(lesson: Lesson): CourseChapter | undefined {

@@ -5,7 +5,7 @@ import type { Lesson, Step } from '../../../course/format/lesson.ts';
 import type { StepState } from '../../../course/goals/step-watch.ts';
 import type { StepWork, Work } from '../../../course/grading/score.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
-import { judgingStep } from '../../../course/steps/verdict.ts';
+import { judgingStep } from '../../../course/steps/prediction-timing.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { onProgressFromOtherTab, type Progress, readProgress, writeProgress } from './progress.ts';

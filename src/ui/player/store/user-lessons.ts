@@ -4,8 +4,8 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { create } from 'zustand';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
-import { type Lesson, rightAnswers, type Step } from '../../../course/format/lesson.ts';
-import { readLesson, unreadableButton, writeLesson } from '../../../course/format/lesson-file.ts';
+import { correctAnswers, type Lesson, type Step } from '../../../course/format/lesson.ts';
+import { firstInvalidButton, readLesson, writeLesson } from '../../../course/format/lesson-file.ts';
 import { readWithSource } from '../../../course/format/lesson-formats.ts';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
@@ -134,7 +134,7 @@ export function tidied(lesson: Lesson): Lesson {
 function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
   const said = hints.filter(({ say }) => say.trim() !== '');
   const answers = predict?.answers.filter((answer) => answer.trim() !== '') ?? [];
-  const right = predict ? answers.indexOf(predict.answers[rightAnswers(predict)[0]!] ?? '') : -1;
+  const right = predict ? answers.indexOf(predict.answers[correctAnswers(predict)[0]!] ?? '') : -1;
   const isAsked = predict !== undefined && predict.question.trim() !== '' && answers.length > 1 && right >= 0;
   return {
     ...step,
@@ -149,6 +149,6 @@ export function draftProblem(lesson: Lesson): string | null {
   if (tidied(lesson).steps.length === 0) return t`The lesson is still empty.`;
   const number = lesson.steps.findIndex(({ kind, goals }) => kind === 'challenge' && !goals?.length) + 1;
   if (number > 0) return t`Step ${number} is an exercise, so it needs a goal.`;
-  const button = unreadableButton(lesson.steps.flatMap(({ text }) => text));
+  const button = firstInvalidButton(lesson.steps.flatMap(({ text }) => text));
   return button && t`${button} is not a valid button. Write [node1: docker node ls], [!power-off node1] or [wait 30].`;
 }

@@ -12,10 +12,10 @@ import type { Moment } from '../canvas/marks/sprite.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { useCutStripHeight } from '../canvas/tools/cut-strip.tsx';
-import { type Diagram, type Group, isLarge, type Link, linksOf, needsMarks } from './diagram.ts';
+import { type Diagram, type Group, isLarge, type Link, linksOf, needsNetworkMarks } from './diagram.ts';
 import { graphOf, titleOf } from './graph.ts';
 import { layOut } from './layout/layout.ts';
-import { type GraphGroup, type Layout, moved, type PlacedGroup } from './layout/types.ts';
+import { type GraphGroup, type Layout, type PlacedGroup, translated } from './layout/types.ts';
 import { withoutEnds } from './line-geometry.ts';
 import { type Emphasis, LinkArrows } from './link-arrows.tsx';
 import { NetworkArea } from './network-area.tsx';
@@ -34,9 +34,9 @@ const MARGIN = { x: 16, y: 4 };
 /** The part of the horizontal margin that remains beside a scrollbar. */
 const SIDE_PADDING = 7;
 /** A diagram that leaves room in both directions is magnified up to this factor, in steps of an eighth. */
-const LARGEST = 1.75;
+const MAX_MAGNIFICATION = 1.75;
 /** A larger container is laid out as if it had about this size. */
-const USUAL = { width: 1300, height: 380 } as const;
+const REFERENCE_SIZE = { width: 1300, height: 380 } as const;
 
 interface Props {
   diagram: Diagram;
@@ -54,10 +54,10 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom: chosen
   const side = useIsPhone() ? SIDE_PADDING : MARGIN.x;
   // The border box includes the scrollbars, so a scrollbar that appears does not change the layout.
   const [container, size] = useElementSize<HTMLDivElement>('border');
-  const room = { width: size.width - 2 * side, height: size.height - 2 * MARGIN.y };
+  const space = { width: size.width - 2 * side, height: size.height - 2 * MARGIN.y };
   const large = isLarge(diagram);
-  const scale = large ? chosen : magnification(USUAL, room);
-  const [width, height] = [room.width / scale, room.height / scale];
+  const scale = large ? chosen : magnification(REFERENCE_SIZE, space);
+  const [width, height] = [space.width / scale, space.height / scale];
   // The graph is rebuilt with every diagram; as text it can be compared.
   const graph = JSON.stringify(graphOf(diagram, collapsing?.collapsed ?? null, measure));
   const groups = useMemo(() => JSON.parse(graph) as GraphGroup[], [graph]);
@@ -65,7 +65,7 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom: chosen
     () => (width > 0 ? layOut(groups, { width, height }, large) : null),
     [groups, width, height, large],
   );
-  const zoom = layout && !large ? Math.max(scale, magnification(layout, room)) : scale;
+  const zoom = layout && !large ? Math.max(scale, magnification(layout, space)) : scale;
   const { followed } = emphasis;
   return (
     <div
@@ -110,8 +110,8 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom: chosen
   );
 }
 
-function magnification(content: Size, room: Size): number {
-  const fitting = Math.min(LARGEST, room.width / content.width, room.height / content.height);
+function magnification(content: Size, space: Size): number {
+  const fitting = Math.min(MAX_MAGNIFICATION, space.width / content.width, space.height / content.height);
   return Math.max(1, Math.floor(8 * fitting) / 8);
 }
 
@@ -122,12 +122,12 @@ function GroupDiagram(
   const { active, followed } = emphasis;
   const title = titleOf(group, diagram);
   const activeBoxes = active && group.links.has(active.id) ? [active.fromBox, active.toBox] : [];
-  const ofBox = (id: string): Prominence =>
+  const prominenceOfBox = (id: string): Prominence =>
     followed ? boxProminence(followed, diagram.calls, group.id, id) : activeBoxes.includes(id) ? 'active' : 'plain';
-  const ofNetwork = (id: string): Prominence =>
+  const prominenceOfNetwork = (id: string): Prominence =>
     followed ? networkProminence(followed, diagram.networks.get(id)!.name) : 'plain';
   const failing = useFailingServices().map((id) => `service:${id}`);
-  const hasMarks = needsMarks(diagram);
+  const hasMarks = needsNetworkMarks(diagram);
   const networksOf = ({ networks }: WorkloadInfo): NetworkInfo[] | null =>
     layout.hasAreas ? null : networks.map((id) => diagram.networks.get(id)!).sort((a, b) => a.position - b.position);
   return (
@@ -141,7 +141,7 @@ function GroupDiagram(
           ) : (
             <>
               <span className="max-w-full flex-none">{title}</span>
-              {layout.isDown && <span className="h-px flex-1 bg-line2 bg-clip-content pl-2" />}
+              {layout.isVertical && <span className="h-px flex-1 bg-line2 bg-clip-content pl-2" />}
             </>
           )}
         </h2>
@@ -153,12 +153,12 @@ function GroupDiagram(
           stack={group.stack}
           placed={one}
           measure={measure}
-          prominence={ofNetwork(one.network)}
+          prominence={prominenceOfNetwork(one.network)}
         />
       ))}
       {placed.boxes.map(({ id, rect }) => {
         const box = group.boxes.get(id)!;
-        const common = { rect, metrics: layout.metrics, prominence: ofBox(id) };
+        const common = { rect, metrics: layout.metrics, prominence: prominenceOfBox(id) };
         return box.kind === 'workload' ? (
           <WorkloadBox
             key={id}
@@ -200,7 +200,7 @@ function linesByConnection({ groups }: Layout, keys: KeysByLink): Map<string, Po
   return new Map(
     groups.flatMap((group) =>
       group.arrows.flatMap(({ id, points }) => {
-        const line = withoutEnds(points).map((point) => moved(point, group));
+        const line = withoutEnds(points).map((point) => translated(point, group));
         return keys[id]!.map((key) => [key, line] as const);
       }),
     ),

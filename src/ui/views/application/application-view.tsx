@@ -32,7 +32,7 @@ export default function ApplicationView(): JSX.Element | null {
   const filter = useFilter((state) => state.text);
   const diagram = useMemo(() => snapshot && diagramOf(withKnownServices(snapshot), filter), [snapshot, filter]);
   const followed = useFollowed();
-  const numbersHops = useDrawings(({ requests }) => requests !== undefined);
+  const showsHopNumbers = useDrawings(({ requests }) => requests !== undefined);
   const [picked, setPicked] = useState<string | null>(null);
   const testMarks = useTestMarks();
   const collapsing = useCollapsing(diagram, picked, testMarks);
@@ -41,7 +41,7 @@ export default function ApplicationView(): JSX.Element | null {
   const canZoom = isLarge(diagram);
   const emphasis: Emphasis = {
     followed,
-    trail: (numbersHops && !followed && snapshot?.network?.traces.at(-1)?.hops) || [],
+    numberedHops: (showsHopNumbers && !followed && snapshot?.network?.traces.at(-1)?.hops) || [],
     testMarks,
     active: linksOf(diagram).find(({ id }) => id === picked),
     onPick: (link) => setPicked(link?.id ?? null),
@@ -56,7 +56,7 @@ export default function ApplicationView(): JSX.Element | null {
             {linksOf(diagram).some(isInferred) ? (
               <LineLegend />
             ) : (
-              hasSilentService(diagram) && (
+              hasUnlinkedService(diagram) && (
                 <p className="mr-auto self-center pl-5 text-small text-t2 max-xl:hidden">{t`An arrow appears once one service has called another.`}</p>
               )
             )}
@@ -71,7 +71,7 @@ export default function ApplicationView(): JSX.Element | null {
 }
 
 /** Returns true if a service shares a network with another, but no call from or to it is known yet. */
-function hasSilentService(diagram: Diagram): boolean {
+function hasUnlinkedService(diagram: Diagram): boolean {
   const linked = new Set(linksOf(diagram).flatMap(({ from, to }) => (from ? [from, to] : [])));
   return diagram.shown.some(
     (one) => !linked.has(one) && diagram.shown.some((other) => other !== one && shareNetwork(one, other)),

@@ -28,7 +28,7 @@ export function ArrowLabel({ arrow, link, step, emphasis }: Props): JSX.Element 
   const [button, setButton] = useState<HTMLElement | null>(null);
   const { headline, detail } = explainLink(link);
   const { status } = worstPort(link);
-  const hop = emphasis.trail[step];
+  const hop = emphasis.numberedHops[step];
   const number = step + 1;
   const ports = portsText(link);
   const isActive = link === emphasis.active;

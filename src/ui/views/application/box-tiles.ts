@@ -12,14 +12,14 @@ const labelsOf = ({ label, host }: HostedTile): string[] =>
   host === null ? [label, label, t`New task`] : [t`${label} on ${host}`, t`on ${host}`, host];
 
 /** Rates a placement: a wrapped name costs most, and a visible state counts more than an icon. */
-const worthOf = (placed: readonly PlacedTile[]): number =>
+const scoreOf = (placed: readonly PlacedTile[]): number =>
   placed.reduce((sum, { face }) => sum + (face.state ? 2 : 0) + (face.icon ? 1 : 0) - 4 * face.lines.length, 0);
 
 export function placeTiles(
   tiles: readonly HostedTile[],
   box: Box,
   measure: Measure,
-  kept: readonly string[] = [],
+  alwaysShown: readonly string[] = [],
 ): Pick<FilledRoom, 'tiles' | 'headings'> {
   const room = { box, rails: 0, isSideways: tiles.length > 1 && box.h < 2 * TILE_SIZES.line.height, measure };
   const choices = [0, 1, 2].flatMap((wording) => {
@@ -29,6 +29,6 @@ export function placeTiles(
     }
     return [];
   });
-  const [best] = choices.sort((a, b) => worthOf(b) - worthOf(a));
-  return best ? { tiles: best, headings: [] } : fillRoom(tiles, [room], 0, kept);
+  const [best] = choices.sort((a, b) => scoreOf(b) - scoreOf(a));
+  return best ? { tiles: best, headings: [] } : fillRoom(tiles, [room], 0, alwaysShown);
 }

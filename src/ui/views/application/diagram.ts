@@ -11,12 +11,19 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { earlyCallOn } from '../../state/early-calls.ts';
 import { matchingServices, termsOf } from '../../state/filter.ts';
 import { cutPeers } from '../canvas/cut-off.ts';
-import { byStatus, isLeftBehind, isOfReplacedTasks, isSuperseded, type LinkStatus, statusOf } from './link-status.ts';
-import { type Call, callsOf, withAbsent } from './story-calls.ts';
 import {
-  dialledBy,
+  byStatus,
+  isAbandonedByNewTasks,
+  isFailureOfReplacedTasks,
+  isSuperseded,
+  type LinkStatus,
+  statusOf,
+} from './link-status.ts';
+import { type Call, callsOf, withAbsentWorkloads } from './story-calls.ts';
+import {
   type NetworkInfo,
   networksOf,
+  resolveDialledHost,
   shareNetwork,
   takesVotes,
   type WorkloadInfo,
@@ -89,7 +96,7 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
   const networks = networksOf(snapshot);
   const { followed } = snapshot;
   const present = workloadsOf(snapshot, networks);
-  const all = followed ? withAbsent(present, followed, networks) : present;
+  const all = followed ? withAbsentWorkloads(present, followed, networks) : present;
   const calls = followed ? callsOf(followed, all, snapshot) : [];
   const matching = matchingServices(snapshot, filter);
   const isFiltered = matching !== snapshot.services;
@@ -108,15 +115,16 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     to: WorkloadInfo | null,
     connection: ConnectionView,
   ): LinkStatus => {
-    const judged = statusOf(connection, snapshot.now, earlyCallOn(snapshot, connection.key));
+    const rawStatus = statusOf(connection, snapshot.now, earlyCallOn(snapshot, connection.key));
     if (
-      judged === 'failing' &&
-      (isSuperseded(connection, connections, snapshot.now) || isOfReplacedTasks(connection, snapshot))
+      rawStatus === 'failing' &&
+      (isSuperseded(connection, connections, snapshot.now) || isFailureOfReplacedTasks(connection, snapshot))
     )
       return 'idle';
-    return judged === 'ok' && (from?.running === 0 || to?.running === 0 || isLeftBehind(connection, snapshot))
+    return rawStatus === 'ok' &&
+      (from?.running === 0 || to?.running === 0 || isAbandonedByNewTasks(connection, snapshot))
       ? 'idle'
-      : judged;
+      : rawStatus;
   };
   for (const workload of shown)
     for (const { published: port, protocol } of workload.ports) {
@@ -128,33 +136,35 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
           one.target.protocol === protocol &&
           isServedBy(one, workload, all),
       );
-      const connection = toPort && (workload.replicas ? toPort : atOwnHost(toPort, workload));
+      const connection = toPort && (workload.replicas ? toPort : restrictToOwnHost(toPort, workload));
       const status = connection ? statusBetween(null, workload, connection) : 'unused';
       builder.link(null, workload, { target: { port, protocol }, connection: connection ?? null, status });
     }
   // Inferred calls are linked first and keep their connections, so that traffic neither adds an arrow nor moves one.
   const seen = new Set(connections);
   for (const inferred of snapshot.inferredCalls ?? []) {
-    const [from, to] = [inferred.from, inferred.to].map((id) => find(all, { kind: 'service', id }));
+    const [from, to] = [inferred.from, inferred.to].map((id) => findWorkload(all, { kind: 'service', id }));
     if (!from || !to || from === to) continue;
-    const connection = connections.find((one) => isMadeFor(inferred, one)) ?? null;
+    const connection = connections.find((one) => belongsToInferredCall(inferred, one)) ?? null;
     if (connection) seen.delete(connection);
     const status = inferred.isOff ? 'off' : connection ? statusBetween(from, to, connection) : 'expected';
     builder.link(from, to, { target: { port: inferred.port, protocol: 'tcp' }, connection, status, inferred });
   }
   for (const connection of seen) {
-    const from = connection.from && find(all, connection.from);
-    if (!from || calls.some((call) => isCountedIn(connection, call))) continue;
-    const to = (connection.to && find(all, connection.to)) ?? dialledBy(from, connection.target.host, all, snapshot);
+    const from = connection.from && findWorkload(all, connection.from);
+    if (!from || calls.some((call) => connectionMatchesCall(connection, call))) continue;
+    const to =
+      (connection.to && findWorkload(all, connection.to)) ??
+      resolveDialledHost(from, connection.target.host, all, snapshot);
     const status = statusBetween(from, to, connection);
-    if (to && isParted(connection, from, to, networks)) continue;
+    if (to && noLongerShareNetwork(connection, from, to, networks)) continue;
     if (to !== from && (to || status !== 'idle'))
       builder.link(from, to, { target: connection.target, connection, status });
   }
   // A followed request's calls are linked in the same order at each step, whether or not they have been made, so
   // nothing moves.
   const drawn = calls.map((call) => {
-    const connection = connections.find((one) => isCountedIn(one, call)) ?? null;
+    const connection = connections.find((one) => connectionMatchesCall(one, call)) ?? null;
     const status = connection ? statusBetween(call.from, call.to, connection) : 'expected';
     return builder.call(call, { target: call.exchange.flow.target, connection, status });
   });
@@ -165,14 +175,14 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
   return { groups: [...builder.groups.values()], networks, shown, isFiltered, calls: drawn };
 }
 
-function isCountedIn({ from, target }: ConnectionView, call: Call): boolean {
+function connectionMatchesCall({ from, target }: ConnectionView, call: Call): boolean {
   const { host, port, protocol } = call.exchange.flow.target;
   if (!from || call.exchange.kind === 'lookup' || call.from?.ref !== `${from.kind}:${from.id}`) return false;
   return target.host === host && target.port === port && target.protocol === protocol;
 }
 
 /** Returns true if the latest request succeeded over a swarm network, and its ends no longer share any. */
-function isParted(
+function noLongerShareNetwork(
   { network, lastSuccessAt, lastFailure }: ConnectionView,
   from: WorkloadInfo,
   to: WorkloadInfo,
@@ -182,10 +192,13 @@ function isParted(
   return [...networks.values()].some(({ name, subnet }) => name === network && subnet !== '');
 }
 
-const isMadeFor = ({ from, host, port }: InferredCall, { from: caller, target }: ConnectionView): boolean =>
+const belongsToInferredCall = ({ from, host, port }: InferredCall, { from: caller, target }: ConnectionView): boolean =>
   caller?.id === from && target.port === port && target.host.toLowerCase() === host.toLowerCase();
 
-function find(all: readonly WorkloadInfo[], { kind, id }: Pick<Workload, 'kind' | 'id'>): WorkloadInfo | undefined {
+function findWorkload(
+  all: readonly WorkloadInfo[],
+  { kind, id }: Pick<Workload, 'kind' | 'id'>,
+): WorkloadInfo | undefined {
   return all.find(({ ref }) => ref === `${kind}:${id}`);
 }
 
@@ -198,12 +211,12 @@ function isServedBy(
   workload: WorkloadInfo,
   all: readonly WorkloadInfo[],
 ): boolean {
-  const reached = to && find(all, to);
+  const reached = to && findWorkload(all, to);
   return reached ? reached === workload : !to || (lastFailure?.at ?? -1) >= (lastSuccessAt ?? 0);
 }
 
 /** Drops the failures on other hosts: a connection covers a port of all hosts, but a container has only one. */
-function atOwnHost(connection: ConnectionView, { nodes }: WorkloadInfo): ConnectionView | undefined {
+function restrictToOwnHost(connection: ConnectionView, { nodes }: WorkloadInfo): ConnectionView | undefined {
   const { to, failures = [] } = connection;
   if (failures.length === 0 || failures.some(({ via }) => !via || nodes.includes(via))) return connection;
   return to ? { ...connection, failed: 0, lastFailure: null, failures: [] } : undefined;
@@ -286,12 +299,12 @@ class GroupBuilder {
 }
 
 /** A diagram with more workloads can be zoomed, and its stacks can be collapsed. */
-const MOST_SHOWN_IN_FULL = 30;
+const LARGE_DIAGRAM_THRESHOLD = 30;
 
-export const isLarge = ({ shown }: Diagram): boolean => shown.length > MOST_SHOWN_IN_FULL;
+export const isLarge = ({ shown }: Diagram): boolean => shown.length > LARGE_DIAGRAM_THRESHOLD;
 
 /** Returns true if the workloads differ in their networks. Otherwise network marks on the boxes would say nothing. */
-export const needsMarks = ({ shown }: Diagram): boolean =>
+export const needsNetworkMarks = ({ shown }: Diagram): boolean =>
   new Set(shown.map(({ networks }) => networks.toSorted().join())).size > 1;
 
 export const linksOf = ({ groups }: Diagram): Link[] => groups.flatMap(({ links }) => [...links.values()]);
@@ -302,7 +315,7 @@ export const inferredCallsOf = ({ ports }: Link): InferredCall[] => ports.flatMa
 
 export const isInferred = (link: Link): boolean => inferredCallsOf(link).length > 0;
 
-export const carries = ({ ports }: Link, key: string): boolean =>
+export const carriesConnection = ({ ports }: Link, key: string): boolean =>
   ports.some(({ connection }) => connection?.key === key);
 
 export const membersOf = ({ boxes }: Group): WorkloadInfo[] =>

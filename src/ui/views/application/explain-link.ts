@@ -46,7 +46,7 @@ function explainTraffic(link: Link): Explanation {
   if (!hasFailedLast && lastStatus >= 500) return explainServerError(called, lastStatus);
   if (lastFailure && (hasFailedLast || status === 'flaky'))
     return {
-      headline: failureHeadline(from, called, status === 'flaky', isBarred(lastFailure, lastSuccessAt, link)),
+      headline: failureHeadline(from, called, status === 'flaky', willFailAgain(lastFailure, lastSuccessAt, link)),
       detail: explainFailure(lastFailure, connection.target, link),
     };
   const detail = countSentences(connection);
@@ -91,12 +91,12 @@ function failureHeadline(from: string | null, to: string, isFlaky: boolean, isCe
 }
 
 /** After this long without an answer, we rule out that a cut-off node still serves a deleted task. */
-const QUIET: Micros = 10_000_000;
+const NO_ANSWER_THRESHOLD: Micros = 10_000_000;
 
 /** Returns true if the diagram itself shows why the next request will fail too. */
-function isBarred({ reason, at }: ConnectionFailure, lastSuccessAt: Micros | null, { from, to }: Link): boolean {
+function willFailAgain({ reason, at }: ConnectionFailure, lastSuccessAt: Micros | null, { from, to }: Link): boolean {
   if (reason === 'name not found' && (!to || (from !== null && !shareNetwork(from, to)))) return true;
-  return to?.running === 0 && (lastSuccessAt === null || at - lastSuccessAt > QUIET);
+  return to?.running === 0 && (lastSuccessAt === null || at - lastSuccessAt > NO_ANSWER_THRESHOLD);
 }
 
 function routeSentence(

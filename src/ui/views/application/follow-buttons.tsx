@@ -11,9 +11,9 @@ import { sendAndFollow, useCanFollow } from '../../actions/follow-request.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
-import { type Entrance, hostFor } from './entrances.ts';
+import { type EntryPort, hostFor } from './entry-ports.ts';
 
-export function FollowButtons({ entrances }: { entrances: readonly Entrance[] }): JSX.Element | null {
+export function FollowButtons({ entrances }: { entrances: readonly EntryPort[] }): JSX.Element | null {
   const canFollow = useCanFollow();
   // The selector returns JSON, so that the buttons render again only when a proxy's routes change.
   const listed = useCluster(({ snapshot }) =>
@@ -22,7 +22,7 @@ export function FollowButtons({ entrances }: { entrances: readonly Entrance[] })
   const routes: ProxyRoute[][] = JSON.parse(listed);
   const votesCast = useRef(0);
   const isSending = useRef(false);
-  const send = async (entrance: Entrance, route?: ProxyRoute): Promise<void> => {
+  const send = async (entrance: EntryPort, route?: ProxyRoute): Promise<void> => {
     // A second request would interrupt the replay of the first.
     if (isSending.current) return;
     isSending.current = true;
@@ -63,7 +63,7 @@ export function FollowButtons({ entrances }: { entrances: readonly Entrance[] })
   );
 }
 
-function labelOf({ workload: { name }, port, takesVotes }: Entrance, site: string): string {
+function labelOf({ workload: { name }, port, takesVotes }: EntryPort, site: string): string {
   if (takesVotes) return t`Cast a vote at ${name}, port ${port}`;
   return site ? t`Call ${site} through ${name}, port ${port}` : t`Call ${name} on port ${port}`;
 }

@@ -3,8 +3,8 @@ import { t } from '@lingui/core/macro';
 import type { Measure } from '../canvas/geometry.ts';
 import { withoutStack } from '../canvas/short-names.ts';
 import { SMALL_TYPE } from '../parts/sizes.ts';
-import { BOX, headWidth, monoWidth, SIDES } from './box-sizes.ts';
-import { type Box, type Diagram, type Group, type Link, needsMarks } from './diagram.ts';
+import { BOX, headWidth, monoWidth, TEXT_PADDING } from './box-sizes.ts';
+import { type Box, type Diagram, type Group, type Link, needsNetworkMarks } from './diagram.ts';
 import { MARK_PITCH } from './layout/metrics.ts';
 import type { GraphBox, GraphGroup } from './layout/types.ts';
 import { textsOf } from './plain-box.tsx';
@@ -15,7 +15,7 @@ const LABEL_PADDING = 6;
 /** `collapsed`: the ids of the groups that show only their title. Null if groups cannot be collapsed. */
 export function graphOf(diagram: Diagram, collapsed: ReadonlySet<string> | null, measure: Measure): GraphGroup[] {
   const widthOf = (name: string): number => Math.ceil(measure(name, SMALL_TYPE, 700));
-  const hasMarks = needsMarks(diagram);
+  const hasMarks = needsNetworkMarks(diagram);
   return diagram.groups.map((group) => {
     const title = titleOf(group, diagram);
     const titleWidth = title ? widthOf(title) + (collapsed ? toggleWidth(group, measure) : 0) : 0;
@@ -59,7 +59,7 @@ function graphBox(box: Box, group: Group, hasMarks: boolean, measure: Measure): 
       hasSeveralTasks: (replicas?.desired ?? 0) > 1,
     };
   }
-  const width = Math.ceil(measure(textsOf(box, group)[0], SMALL_TYPE, 700)) + SIDES;
+  const width = Math.ceil(measure(textsOf(box, group)[0], SMALL_TYPE, 700)) + TEXT_PADDING;
   if (box.kind === 'vacancy') return { id, role: 'vacancy', networks: [box.network], width };
   const isCaller = box.kind === 'clients' || (box.kind === 'reference' && box.isCaller);
   return { id, role: isCaller ? 'caller' : 'outsider', networks: [], width };

@@ -20,7 +20,7 @@ export interface HostedTile extends Tile {
 }
 
 /** With more tasks than this, tiles would take too long to describe for every snapshot. */
-const MOST_TASKS = 900;
+const MAX_TASKS = 900;
 
 interface Entry {
   readonly tile: HostedTile;
@@ -29,11 +29,14 @@ interface Entry {
 
 /** Returns the tiles by the id of their service or standalone container. */
 export function tilesByWorkload(snapshot: Snapshot): Map<string | undefined, HostedTile[]> {
-  if (snapshot.tasks.length > MOST_TASKS) return new Map();
+  if (snapshot.tasks.length > MAX_TASKS) return new Map();
   const looks = new Map(snapshot.services.map((one) => [one.name, { ...one, label: withoutStack(one) }]));
   const entries = [...tilesByMachine(snapshot, snapshot, looks, { hostOf: ({ machine }) => machine })].flatMap(
     ([host, tiles]) =>
-      tiles.map((tile) => ({ tile: hosted(tile, host, snapshot), task: taskWithId(snapshot, splitRef(tile.ref).id) })),
+      tiles.map((tile) => ({
+        tile: withHost(tile, host, snapshot),
+        task: taskWithId(snapshot, splitRef(tile.ref).id),
+      })),
   );
   // A container can be standalone, or outlive the record of its task.
   const endpoints = snapshot.network?.endpoints.filter(
@@ -55,19 +58,19 @@ function bySlot(entries: readonly Entry[], snapshot: Snapshot): HostedTile[] {
     const isWanted =
       service?.left || service?.completed !== undefined || slot.some(({ task }) => !task || !isWantedDown(task));
     const tiles = slot.map(({ tile }) => tile);
-    const loss = isWanted && !tiles.some(({ look }) => look === 'running') && tiles.findLast(hasStopped);
-    return tiles.filter((tile) => tile === loss || !hasStopped(tile));
+    const lastStopped = isWanted && !tiles.some(({ look }) => look === 'running') && tiles.findLast(hasStopped);
+    return tiles.filter((tile) => tile === lastStopped || !hasStopped(tile));
   });
 }
 
 /** Adds what the Overview shows on the card: the node's name, its side of a partition, and if it is cut off. */
-function hosted(tile: Tile, host: string | null, snapshot: Snapshot): HostedTile {
+function withHost(tile: Tile, host: string | null, snapshot: Snapshot): HostedTile {
   const { partitions, letters } = cutsOf(snapshot);
   const runs = host !== null && tile.canBeKilled;
-  const isApart = runs && tile.look === 'running' && isCutOff(snapshot, host);
+  const isOnCutOffNode = runs && tile.look === 'running' && isCutOff(snapshot, host);
   return {
     ...tile,
-    ...(isApart && { states: [t`Running, cut off`, t`Cut off`], isPlain: false, holds: undefined }),
+    ...(isOnCutOffNode && { states: [t`Running, cut off`, t`Cut off`], isPlain: false, holds: undefined }),
     host,
     side: runs && partitions.length > 1 ? letters.get(host) : undefined,
   };

@@ -6,7 +6,7 @@ import { lengthOf, type Polyline, pointAlong } from '../canvas/geometry.ts';
 export const middleOf = (line: Polyline): Point => pointAlong(line, lengthOf(line) / 2 - 3);
 
 /** Returns the section of a line between `start` and `end`, which are fractions of its length. */
-export function partOf(line: Polyline, start: number, end: number): Point[] {
+export function sectionOf(line: Polyline, start: number, end: number): Point[] {
   const length = lengthOf(line);
   const at = (share: number): Point => {
     const { x, y } = pointAlong(line, length * share);
@@ -20,4 +20,4 @@ export function partOf(line: Polyline, start: number, end: number): Point[] {
 }
 
 /** Trims both ends of a line, so that a dot on it covers neither the arrow's head nor a box. */
-export const withoutEnds = (line: Polyline): Point[] => partOf(line, 5 / lengthOf(line), 1 - 15 / lengthOf(line));
+export const withoutEnds = (line: Polyline): Point[] => sectionOf(line, 5 / lengthOf(line), 1 - 15 / lengthOf(line));

@@ -10,7 +10,7 @@ import { pathOf } from '../canvas/geometry.ts';
 import { jagged } from '../canvas/jagged.ts';
 import { ArrowLabel } from './arrow-label.tsx';
 import { ArrowLayer, ArrowLine, type Stroke } from './arrow-line.tsx';
-import { carries, type Group, type Link, worstPort } from './diagram.ts';
+import { carriesConnection, type Group, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
 import type { PlacedArrow, PlacedGroup } from './layout/types.ts';
 import { middleOf } from './line-geometry.ts';
@@ -21,7 +21,7 @@ import type { WorkloadInfo } from './workloads.ts';
 export interface Emphasis {
   readonly followed: Followed | null;
   /** The hops that a lesson asks to number. */
-  readonly trail: readonly RequestHop[];
+  readonly numberedHops: readonly RequestHop[];
   /** The link that the user has picked. */
   readonly active: Link | undefined;
   readonly testMarks: ReadonlyMap<string, TestMark>;
@@ -51,10 +51,10 @@ const hasDied = (end: WorkloadInfo | null): boolean =>
 
 export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis: Emphasis }): JSX.Element {
   const { group, placed, emphasis } = props;
-  const { active, testMarks, trail } = emphasis;
+  const { active, testMarks, numberedHops: trail } = emphasis;
   const arrows = placed.arrows.map((arrow) => {
     const link = group.links.get(arrow.id)!;
-    const step = trail.findLastIndex(({ connection }) => carries(link, connection));
+    const step = trail.findLastIndex(({ connection }) => carriesConnection(link, connection));
     return { arrow, link, step, status: worstPort(link).status };
   });
   return (
@@ -91,7 +91,7 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
                   className="cursor-pointer"
                   onClick={() => emphasis.onPick(link)}
                 />
-                {step < 0 && <Break arrow={arrow} link={link} />}
+                {step < 0 && <BreakMark arrow={arrow} link={link} />}
               </g>
             );
           })}
@@ -107,7 +107,7 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
 }
 
 /** A zigzag marks an arrow that a partition cuts, and a cross one that fails for another reason. */
-function Break({ arrow, link }: { arrow: PlacedArrow; link: Link }): JSX.Element | null {
+function BreakMark({ arrow, link }: { arrow: PlacedArrow; link: Link }): JSX.Element | null {
   const { status, connection } = worstPort(link);
   // The way to an overloaded service is not broken.
   const isBroken = status === 'failing' && connection?.lastFailure?.drop !== 'overloaded';

@@ -56,21 +56,24 @@ export function isSuperseded(
 }
 
 /** Returns true if the container that failed last was replaced, and its successors have had time to fail. */
-export function isOfReplacedTasks({ from, lastFailure, lastSuccessAt }: ConnectionView, snapshot: Snapshot): boolean {
+export function isFailureOfReplacedTasks(
+  { from, lastFailure, lastSuccessAt }: ConnectionView,
+  snapshot: Snapshot,
+): boolean {
   if (from?.kind !== 'service' || !lastFailure || (lastSuccessAt ?? 0) > lastFailure.at) return false;
-  const starts = startsOf(containersOf(from.id, snapshot));
+  const starts = startTimesOf(containersOf(from.id, snapshot));
   return starts.length > 0 && starts.every((at) => at > lastFailure.at && snapshot.now - at >= ABANDONED_AFTER);
 }
 
 /** Returns true if all the caller's tasks were replaced since its last use, and the new ones call elsewhere. */
-export function isLeftBehind({ from, lastSuccessAt }: ConnectionView, snapshot: Snapshot): boolean {
+export function isAbandonedByNewTasks({ from, lastSuccessAt }: ConnectionView, snapshot: Snapshot): boolean {
   if (from?.kind !== 'service' || lastSuccessAt === null) return false;
   const hasMovedOn = snapshot.network?.connections.some(
     (one) => one.from?.id === from.id && (one.lastSuccessAt ?? 0) > lastSuccessAt,
   );
   if (!hasMovedOn) return false;
   const containers = containersOf(from.id, snapshot);
-  const starts = startsOf(containers);
+  const starts = startTimesOf(containers);
   const isOld = containers.some(({ finishedAt }) => (finishedAt ?? 0) >= lastSuccessAt);
   return isOld && starts.every((at) => at > lastSuccessAt - OVERLAP);
 }
@@ -85,7 +88,7 @@ function containersOf(service: string, snapshot: Snapshot): ContainerView[] {
   return groups.get(service) ?? [];
 }
 
-const startsOf = (containers: readonly ContainerView[]): Micros[] =>
+const startTimesOf = (containers: readonly ContainerView[]): Micros[] =>
   containers.flatMap(({ state, startedAt }) => (state === 'running' ? (startedAt ?? 0) : []));
 
 export const isProblem = (status: LinkStatus): boolean => status === 'failing' || status === 'flaky';

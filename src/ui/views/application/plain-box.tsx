@@ -14,7 +14,7 @@ import { useIsVisited } from '../canvas/visitors/use-visitors.ts';
 import { type Box, type Group, worstPort } from './diagram.ts';
 import type { Metrics } from './layout/metrics.ts';
 import type { Prominence } from './prominence.ts';
-import { VisitedClients } from './visited-clients.tsx';
+import { VisitorStatus } from './visitor-status.tsx';
 
 interface Props {
   box: Exclude<Box, { kind: 'workload' }>;
@@ -35,7 +35,7 @@ export function PlainBox({ box, group, rect, metrics: { density }, prominence, c
   const [name, usual] = textsOf(box, group);
   const note = caller && box.kind === 'clients' ? callerNote(caller) : usual;
   const stack = group.stack ?? '';
-  const isVisited = useIsVisited(stack) && box.kind === 'clients' && !caller;
+  const hasVisitors = useIsVisited(stack) && box.kind === 'clients' && !caller;
   const frame =
     box.kind === 'clients' ? 'bg-card' : box.kind === 'vacancy' ? 'border-transparent' : 'border-dashed bg-stage';
   const props = {
@@ -60,7 +60,7 @@ export function PlainBox({ box, group, rect, metrics: { density }, prominence, c
       {content}
     </button>
   ) : (
-    <div {...props}>{isVisited ? <VisitedClients stack={stack} density={density} /> : content}</div>
+    <div {...props}>{hasVisitors ? <VisitorStatus stack={stack} density={density} /> : content}</div>
   );
 }
 

@@ -6,7 +6,7 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Exchange, Party, Place, RequestStep, RequestStory } from '../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
-import { dialledBy, type NetworkInfo, type WorkloadInfo } from './workloads.ts';
+import { type NetworkInfo, resolveDialledHost, type WorkloadInfo } from './workloads.ts';
 
 export interface Call {
   readonly exchange: Exchange;
@@ -37,24 +37,24 @@ export function callsOf({ steps, exchanges }: RequestStory, all: readonly Worklo
     const exchange = exchanges[step.exchange]!;
     const { target } = exchange.flow;
     const from = workloadAt(exchange.caller) ?? null;
-    const isOwn = (one: RequestStep): boolean => one.exchange === step.exchange;
+    const isOfThisExchange = (one: RequestStep): boolean => one.exchange === step.exchange;
     const ends = [...steps.slice(index), ...steps]
-      .filter(isOwn)
+      .filter(isOfThisExchange)
       .map((one) => (isReturning(one, exchange) ? one.sender : one.receiver));
     const reached = ends.map(workloadAt).find(Boolean);
     if (reached || ends.some((end) => end?.is === 'internet')) return { exchange, from, to: reached ?? null };
-    const isToPort = steps.filter(isOwn).some(({ way }) => way.some(({ is }) => is === 'port'));
-    const meant = isToPort
+    const isToPort = steps.filter(isOfThisExchange).some(({ way }) => way.some(({ is }) => is === 'port'));
+    const intended = isToPort
       ? all.find(({ ports }) =>
           ports.some(({ published, protocol }) => published === target.port && protocol === target.protocol),
         )
-      : from && dialledBy(from, target.host, all, snapshot);
-    return { exchange, from, to: meant ?? null };
+      : from && resolveDialledHost(from, target.host, all, snapshot);
+    return { exchange, from, to: intended ?? null };
   });
 }
 
 /** Adds the request's workloads that do not exist at this step, such as the container of a `docker run --rm`. */
-export function withAbsent(
+export function withAbsentWorkloads(
   present: readonly WorkloadInfo[],
   { steps }: RequestStory,
   networks: ReadonlyMap<string, NetworkInfo>,

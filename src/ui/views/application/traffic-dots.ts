@@ -19,7 +19,7 @@ import type { MarkFrame, Moment } from '../canvas/marks/sprite.ts';
 /** The line that carries each connection, by its key. Connections to several ports share one. */
 type Lines = ReadonlyMap<string, Polyline>;
 
-const LOOKS = {
+const DOT_STYLES = {
   answered: { className: 'size-2.5 text-t1 data-arrow:z-10', travelMs: 1100, end: 1 },
   failed: { className: 'size-2.5 text-danger data-arrow:z-11', travelMs: 700, end: LOST_AT },
   waiting: { className: 'size-2.5 text-t2 data-arrow:z-10', travelMs: 700, end: LOST_AT },
@@ -28,20 +28,20 @@ const LOOKS = {
 
 interface Dot extends Mark {
   line: Polyline;
-  look: keyof typeof LOOKS;
+  look: keyof typeof DOT_STYLES;
 }
 
 export function trafficFrame(lines: Lines, moment: Moment): MarkFrame {
   const { snapshot, now, speed } = moment;
   // No request that ended earlier is drawn, or keeps another from being drawn.
-  const oldest = now - shownFor(LOOKS.answered.travelMs + CONNECTION_SAMPLE_MS, speed);
+  const oldest = now - shownFor(DOT_STYLES.answered.travelMs + CONNECTION_SAMPLE_MS, speed);
   const lanes = new Map([...lines].map(([key, line]) => [line, key]));
   const connections = showsRoutine(speed) ? (snapshot.network?.connections ?? []) : [];
   const dots = connections.flatMap(({ key, successTimes, failureTimes, lastFailure }) => {
     const line = lines.get(key);
     if (!line) return [];
     const dotsAt = (times: readonly Micros[], look: Dot['look']): Dot[] =>
-      times.filter((at) => at >= oldest).flatMap((at) => journey(key, at, line, look, speed));
+      times.filter((at) => at >= oldest).flatMap((at) => dotsOfRequest(key, at, line, look, speed));
     const failedLook = lastFailure?.drop === 'overloaded' ? 'overloaded' : 'failed';
     return [
       ...dotsAt(successTimes, 'answered'),
@@ -56,8 +56,8 @@ export function trafficFrame(lines: Lines, moment: Moment): MarkFrame {
   return frameOf(sample, moment);
 }
 
-function journey(connection: string, since: Micros, line: Polyline, look: Dot['look'], speed: number): Dot[] {
-  const { travelMs, end } = LOOKS[look];
+function dotsOfRequest(connection: string, since: Micros, line: Polyline, look: Dot['look'], speed: number): Dot[] {
+  const { travelMs, end } = DOT_STYLES[look];
   return retraced(`${connection} ${look} ${since}`, since, speed, 0, travelMs).map((mark) => ({
     ...mark,
     end,
@@ -68,7 +68,7 @@ function journey(connection: string, since: Micros, line: Polyline, look: Dot['l
 
 function frameOf(dots: readonly Dot[], moment: Moment): MarkFrame {
   const sprites = marksAt(dots, moment.now).map((mark) => {
-    const className = `bg-current ring-2 ring-stage ${LOOKS[mark.look].className}`;
+    const className = `bg-current ring-2 ring-stage ${DOT_STYLES[mark.look].className}`;
     return dot(mark, mark.line, moment, { className, data: { flight: 'request', look: mark.look } });
   });
   return { sprites, trails: [], changesAt: nextChange(dots, moment.now) };

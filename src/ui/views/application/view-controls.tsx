@@ -6,12 +6,12 @@ import { isFollowing } from '../../state/followed.ts';
 import { ClientRateButton } from '../canvas/controls/client-controls.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import type { Diagram } from './diagram.ts';
-import { entrancesOf } from './entrances.ts';
+import { entryPortsOf } from './entry-ports.ts';
 import { FailureTestButton } from './failure-test-button.tsx';
 import { FollowButtons } from './follow-buttons.tsx';
 
 export function ViewControls({ diagram, children }: { diagram: Diagram; children: ReactNode }): JSX.Element {
-  const entrances = useCapability('traffic') ? entrancesOf(diagram.shown) : [];
+  const entrances = useCapability('traffic') ? entryPortsOf(diagram.shown) : [];
   const isResting = !useCluster(isFollowing);
   // A broken invariant brings the Tools button into this corner.
   const hasTools = useCluster(({ snapshot }) => snapshot?.checks?.some(({ state }) => state === 'broken'));

@@ -16,7 +16,7 @@ import { SMALL_TYPE } from '../parts/sizes.ts';
 import { ServiceIcon } from '../parts/task-icon.tsx';
 import { useTaskStyle } from '../parts/task-style.ts';
 import { BoxBody } from './box-body.tsx';
-import { BOX, bodyOf, headWidth, ICON_WIDTH } from './box-sizes.ts';
+import { BOX, headWidth, ICON_WIDTH, taskAreaOf } from './box-sizes.ts';
 import { MARK_PITCH, type Metrics } from './layout/metrics.ts';
 import { NetworkMarks, useHighlight } from './network-marks.tsx';
 import type { Prominence } from './prominence.ts';
@@ -47,7 +47,7 @@ export function WorkloadBox(props: Props): JSX.Element {
     if (isSelected || testMark === 'cause') box.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [isSelected, testMark]);
   const highlight = useHighlight(networks);
-  const paint = useTaskStyle({ look: isFailing ? 'failed' : 'running', hueIndex }, 'line');
+  const colours = useTaskStyle({ look: isFailing ? 'failed' : 'running', hueIndex }, 'line');
   const { density, boxHeight, volumeHeight } = metrics;
   const marks = (hasMarks && networks) || [];
   const fits = (type: number, beside: number): boolean =>
@@ -56,7 +56,7 @@ export function WorkloadBox(props: Props): JSX.Element {
   const hasInlineVolume = mounts.length > 0 && volumeHeight === 0;
   // A low box has its tasks beside its name.
   const head = headWidth(workload, SMALL_TYPE, measure) + marks.length * MARK_PITCH + ICON_WIDTH + BOX.gap;
-  const body = bodyOf(rect.w, boxHeight, head);
+  const body = taskAreaOf(rect.w, boxHeight, head);
   const facts = [...factsOf(workload, networks ?? []), ...(testMark ? [markText(testMark)] : [])];
   const MarkIcon = testMark === 'cause' ? X : ArrowRight;
   return (
@@ -68,7 +68,7 @@ export function WorkloadBox(props: Props): JSX.Element {
       data-highlight={highlight?.kind}
       data-failing={isFailing || testMark !== undefined || undefined}
       className="workload"
-      style={{ ...boxStyle(rect), ...paint }}
+      style={{ ...boxStyle(rect), ...colours }}
     >
       <div
         data-bare={!body || undefined}
@@ -119,7 +119,7 @@ const markText = (mark: TestMark): string =>
   mark === 'cause' ? t`Fails in the selected experiment` : t`Calls a service that fails in the selected experiment`;
 
 /** The icon and the margins of the volumes' line. */
-const BESIDE_VOLUME = 31;
+const VOLUME_TEXT_MARGIN = 31;
 
 function Volumes(props: { workload: WorkloadInfo; width: number; measure: Measure }): JSX.Element {
   const { mounts, stack } = props.workload;
@@ -130,10 +130,10 @@ function Volumes(props: { workload: WorkloadInfo; width: number; measure: Measur
   const named = type === 'bind' ? [name] : name ? [t`Volume ${name}`, name] : [t`Anonymous volume`];
   // A local volume does not follow its task, although it is drawn in the service's box.
   const node = useCluster(({ snapshot }) => {
-    const partings = (snapshot?.findings ?? []).flatMap((one) =>
+    const leftBehind = (snapshot?.findings ?? []).flatMap((one) =>
       one.code === 'volume-left-behind' ? one.figures : [],
     );
-    return partings.find(({ volume }) => mounts.some((mount) => mount.source === volume))?.from;
+    return leftBehind.find(({ volume }) => mounts.some((mount) => mount.source === volume))?.from;
   });
   const wordings = node
     ? [t`Volume: data left on ${node}`, t`Data left on ${node}`, t`left behind`]
@@ -141,7 +141,7 @@ function Volumes(props: { workload: WorkloadInfo; width: number; measure: Measur
   return (
     <span className={`workload-volume ${node ? 'text-danger' : ''}`}>
       <Icon size={SMALL_TYPE} aria-hidden="true" />
-      {fitting(wordings, props.width - BESIDE_VOLUME, rulerOf(props.measure, SMALL_TYPE, 400))}
+      {fitting(wordings, props.width - VOLUME_TEXT_MARGIN, rulerOf(props.measure, SMALL_TYPE, 400))}
     </span>
   );
 }

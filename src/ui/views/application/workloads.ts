@@ -67,7 +67,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
     const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
     const tiles = tilesOf.get(id) ?? [];
     const drawn = tiles.filter(({ look }) => look === 'running' || look === 'stranded').length;
-    const status = hasNoRunningManager(snapshot) ? unlistedStatus(service, drawn) : statusIn(snapshot, service);
+    const status = hasNoRunningManager(snapshot) ? statusWithoutManager(service, drawn) : statusIn(snapshot, service);
     return {
       ref: `service:${id}`,
       name,
@@ -112,7 +112,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
 }
 
 /** Without a manager, nobody knows how many tasks should run. A service fails if it has lost all that it had. */
-function unlistedStatus(service: ServiceView, running: number): ServiceStatus {
+function statusWithoutManager(service: ServiceView, running: number): ServiceStatus {
   const summary = t`${running} running`;
   return {
     count: running,
@@ -132,7 +132,7 @@ export const shareNetwork = (a: WorkloadInfo, b: WorkloadInfo): boolean =>
   a.networks.some((network) => b.networks.includes(network));
 
 /** Returns the workload that a caller most likely means by a name or a virtual IP. */
-export function dialledBy(
+export function resolveDialledHost(
   from: WorkloadInfo,
   host: string,
   all: readonly WorkloadInfo[],

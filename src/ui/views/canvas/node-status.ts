@@ -1,7 +1,7 @@
 /** The one status of a node, for every view: its role, and notes on whatever is unusual. `node-line.ts` sums it up. */
 
 import { plural, t } from '@lingui/core/macro';
-import { hasLeft, isOutOfContact, isStranger, isUnreachable } from '../../../diagnosis/facts/actual-state.ts';
+import { hasLeft, isOutOfContact, isUnlistedHost, isUnreachable } from '../../../diagnosis/facts/actual-state.ts';
 import { isCountdownIdle, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
 import { spanText } from '../../../diagnosis/words/span-text.ts';
@@ -193,7 +193,7 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
     const hint = t`The managers of the swarm that is shown have no record of this node.`;
     // A removed node that has restarted keeps its certificate, and never gets a session.
     const isRefused = machine.swarm === 'pending' && machine.role !== null && snapshot.nodes.length > 0;
-    return isRefused || isStranger(machine, node, snapshot)
+    return isRefused || isUnlistedHost(machine, node, snapshot)
       ? [{ text: t`Not in this swarm`, tone: 'plain', hint }]
       : [];
   }

@@ -20,7 +20,7 @@ import { BALANCER } from './layout.ts';
 
 /** The widths of the frame's padding, the icon, the pointer, and a backend's padding with the gap after it. */
 const WIDTH = { padding: 10, icon: 17, pointer: 9, backend: 12, count: 26 } as const;
-const LOOKS = { serving: 'running', stopping: 'stopping', dead: 'failed' } as const;
+const BACKEND_LOOKS = { serving: 'running', stopping: 'stopping', dead: 'failed' } as const;
 
 interface Props {
   balancer: BalancerView;
@@ -42,14 +42,14 @@ export function Balancer({ balancer, box, picked, isBystander, measure }: Props)
   const ruler = rulerOf(measure, SMALL_TYPE, 700);
   const hasTitle = box.h >= BALANCER.titled;
   const hasIcon = hasTitle || box.w >= 90;
-  const room = box.w - WIDTH.padding - WIDTH.pointer - (hasIcon && !hasTitle ? WIDTH.icon : 0);
+  const availableWidth = box.w - WIDTH.padding - WIDTH.pointer - (hasIcon && !hasTitle ? WIDTH.icon : 0);
   const widthOf = (label: string): number => ruler(label) + WIDTH.backend;
   const fits = (labelOf: (row: Backend) => string): boolean =>
-    rows.reduce((total, row) => total + widthOf(labelOf(row)), 0) <= room;
+    rows.reduce((total, row) => total + widthOf(labelOf(row)), 0) <= availableWidth;
   const nameOf = ({ name }: Backend): string => shorten(name);
   const slotOf = ({ name }: Backend): string => /\d+$/.exec(name)?.[0] ?? name.slice(0, 2);
   const labelOf = fits(nameOf) ? nameOf : slotOf;
-  const part = fits(labelOf) ? rows : fitting(rows, room - WIDTH.count, (row) => widthOf(labelOf(row)));
+  const part = fits(labelOf) ? rows : fitting(rows, availableWidth - WIDTH.count, (row) => widthOf(labelOf(row)));
   // One backend of many would say nothing, unless it is the request's.
   const shown = part.length === 1 && rows.length > 1 && !picked ? [] : part;
   const rest = rows.length - shown.length;
@@ -59,8 +59,9 @@ export function Balancer({ balancer, box, picked, isBystander, measure }: Props)
   const address = addressText(balancer);
   const title = t`Load balancer`;
   // Without a title, the numbers at least get their service's name.
-  const spare = room - shown.reduce((total, row) => total + widthOf(labelOf(row)), rest > 0 ? WIDTH.count : 0);
-  const owner = labelOf === slotOf ? fittingWords([shorten(service)], spare - 4, ruler) : undefined;
+  const spare =
+    availableWidth - shown.reduce((total, row) => total + widthOf(labelOf(row)), rest > 0 ? WIDTH.count : 0);
+  const serviceLabel = labelOf === slotOf ? fittingWords([shorten(service)], spare - 4, ruler) : undefined;
   const titles =
     balancer.ports.length > 0 ? [`${title} ${address}`, `${t`Balancer`} ${address}`, t`Balancer`] : [address, title];
   return (
@@ -80,7 +81,7 @@ export function Balancer({ balancer, box, picked, isBystander, measure }: Props)
           {hasIcon && <Split aria-hidden="true" />}
           {hasTitle
             ? fittingWords(titles, box.w - WIDTH.padding - WIDTH.icon, rulerOf(measure, SMALL_TYPE, 600))
-            : owner}
+            : serviceLabel}
         </p>
       </Tooltip>
       <ol aria-label={t`Backends in round-robin order`} className={isReceded ? 'sr-only' : undefined}>
@@ -89,7 +90,9 @@ export function Balancer({ balancer, box, picked, isBystander, measure }: Props)
         ))}
         {rest > 0 && (
           <li className="text-t2">
-            {shown.length > 0 ? `+${rest}` : (fittingWords([count], room + WIDTH.pointer, ruler) ?? `→ ${rest}`)}
+            {shown.length > 0
+              ? `+${rest}`
+              : (fittingWords([count], availableWidth + WIDTH.pointer, ruler) ?? `→ ${rest}`)}
           </li>
         )}
       </ol>
@@ -100,7 +103,7 @@ export function Balancer({ balancer, box, picked, isBystander, measure }: Props)
 function BackendChip({ row, label, hueIndex }: { row: Backend; label: string; hueIndex: number }): JSX.Element {
   const { task, name, state, address, note, isNext, isLast, sent, failed = 0 } = row;
   const tally = sent !== undefined && tallyText(sent, failed);
-  const look = LOOKS[state as keyof typeof LOOKS];
+  const look = BACKEND_LOOKS[state as keyof typeof BACKEND_LOOKS];
   const next = isNext ? t`gets the next connection` : '';
   const { setHover } = useCluster.getState();
   return (

@@ -36,7 +36,7 @@ export const callsTo = (snapshot: Snapshot, service: string | undefined, route: 
 const reachedAddress = ({ delivery }: Route): string | undefined => delivery && addressOf(delivery.after.dst);
 
 /** For a request whose address led to no task, returns the last one that found a task there. */
-export const formerRoute = (snapshot: Snapshot, { via, task, flow }: Route): Route | undefined =>
+export const lastRouteToAddress = (snapshot: Snapshot, { via, task, flow }: Route): Route | undefined =>
   via === 'direct' && !task
     ? directRoutes(snapshot).findLast((one) => one.flow.id < flow.id && reachedAddress(one) === flow.target.host)
     : undefined;

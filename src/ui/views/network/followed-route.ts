@@ -10,7 +10,10 @@ import type { Followed } from '../../state/followed.ts';
 
 export function followedRoute(snapshot: Snapshot, followed: Followed): Route {
   const { step, exchange } = followed;
-  const route = { ...routeOf(snapshot, flowSoFar(followed)), ...(exchange.reused && openRoute(snapshot, followed)) };
+  const route = {
+    ...routeOf(snapshot, flowSoFar(followed)),
+    ...(exchange.reused && reusedConnectionRoute(snapshot, followed)),
+  };
   // The step also names a server that the hops do not, or that is gone by now.
   const server = goesBack(step) ? step.sender : step.receiver;
   if (server?.is !== 'container') return route;
@@ -35,7 +38,7 @@ function flowSoFar({ step, exchange: { flow, began } }: Followed): FlowView {
 }
 
 /** Derives the route of a reused connection from the steps, because too few of its hops are recorded. */
-function openRoute({ network }: Snapshot, followed: Followed): Pick<Route, 'via' | 'entry'> {
+function reusedConnectionRoute({ network }: Snapshot, followed: Followed): Pick<Route, 'via' | 'entry'> {
   const { caller, server, reused } = followed.exchange;
   const isMesh = network?.overlays.some(({ name, ingress }) => ingress && name === reused?.network);
   if (!isMesh && reused?.network && caller.is === 'container') return { via: 'direct', entry: caller.machine };

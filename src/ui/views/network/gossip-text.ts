@@ -6,7 +6,7 @@ import { withoutIds } from '../../../protocol/task-slot.ts';
 import { gapsOf } from '../canvas/backends/gossip-gap.ts';
 
 /** Groups pairs by their subject. Returns each subject with its first node and its number of nodes. */
-function group(pairs: readonly (readonly [subject: string, node: string])[]): [string, string, number][] {
+function groupBySubject(pairs: readonly (readonly [subject: string, node: string])[]): [string, string, number][] {
   const groups = new Map<string, Set<string>>();
   for (const [subject, node] of pairs) groups.set(subject, (groups.get(subject) ?? new Set()).add(node));
   return [...groups].map(([subject, nodes]) => [subject, [...nodes][0]!, nodes.size]);
@@ -30,13 +30,13 @@ export function gapSentences(snapshot: Snapshot): string[] {
     }),
   );
   return [
-    ...group(stale).map(([task, node, count]) =>
+    ...groupBySubject(stale).map(([task, node, count]) =>
       plural(count, {
         one: `${node} still sends requests to a container of ${task} that is gone.`,
         other: `# nodes still send requests to a container of ${task} that is gone.`,
       }),
     ),
-    ...group(missing).map(([task, node, count]) =>
+    ...groupBySubject(missing).map(([task, node, count]) =>
       plural(count, {
         one: `${node} does not know ${task}.`,
         other: `# nodes do not know ${task}.`,
@@ -48,7 +48,7 @@ export function gapSentences(snapshot: Snapshot): string[] {
 /** One sentence for each node that another node does not consider alive, or one that says that there is none. */
 export function membershipSentences(gossip: readonly GossipView[]): string[] {
   const about = (state: GossipView['doubts'][number]['state']) =>
-    group(
+    groupBySubject(
       gossip.flatMap(({ machine, doubts }) =>
         doubts.filter((doubt) => doubt.state === state).map((doubt) => [doubt.machine, machine] as const),
       ),

@@ -11,7 +11,7 @@ import { useFilter } from '../../state/filter.ts';
 import { CommandButton } from '../canvas/controls/command-button.tsx';
 import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
 import { shortener } from '../canvas/task-names.ts';
-import { invitation } from './invitation.ts';
+import { emptyStateText } from './empty-state-text.ts';
 import { PacketTitle } from './packet-title.tsx';
 import { useSender } from './send-request.ts';
 import { flowRef } from './shown-request.ts';
@@ -58,7 +58,7 @@ function headingText(
   canSend: boolean,
 ): string {
   if (!route || (lapse && source === 'background')) {
-    const { lead, explanation } = invitation(snapshot, port, isFiltered, canSend);
+    const { lead, explanation } = emptyStateText(snapshot, port, isFiltered, canSend);
     return `${lead} ${explanation}`;
   }
   if (lapse === 'failed') return t`A node or link on the request's path has since failed.`;

@@ -12,7 +12,7 @@ import { card } from '../../components/surfaces.ts';
 import type { Followed } from '../../state/followed.ts';
 import { StepAddresses } from '../canvas/request/step-addresses.tsx';
 import { HopDetails } from './hop-details.tsx';
-import { changeText, elapsedText, hopTableText, hopTitle, placeOf, ruleText } from './hop-text.ts';
+import { changeText, elapsedText, hopTableText, hopTitle, locationOf, ruleText } from './hop-text.ts';
 
 interface Props {
   snapshot: Snapshot;
@@ -23,12 +23,12 @@ interface Props {
 
 export function HopTable({ snapshot, route, followed, hasEvents }: Props): JSX.Element {
   const { flow } = route;
-  const subject = `${flow.id} ${flow.openedAt} ${followed?.index}`;
+  const requestKey = `${flow.id} ${flow.openedAt} ${followed?.index}`;
   const [chosen, choose] = useState({ subject: '', index: 0 });
-  const onChoose = useCallback((index: number) => choose({ subject, index }), [subject]);
+  const onChoose = useCallback((index: number) => choose({ subject: requestKey, index }), [requestKey]);
   const marked = flow.hops.filter((hop) => followed?.step.hops.some(({ step }) => step === hop.step));
-  const opening = mostInformative(followed && followed.step.kind !== 'recap' ? marked : flow.hops);
-  const wanted = chosen.subject === subject ? chosen.index : opening ? flow.hops.indexOf(opening) : Infinity;
+  const defaultHop = mostInformative(followed && followed.step.kind !== 'recap' ? marked : flow.hops);
+  const wanted = chosen.subject === requestKey ? chosen.index : defaultHop ? flow.hops.indexOf(defaultHop) : Infinity;
   const index = Math.max(0, Math.min(flow.hops.length - 1, wanted));
   const isPartial =
     followed?.exchange.reused && flow.hops.every(({ room, result }) => room === 'wire' || result !== 'passed');
@@ -49,7 +49,7 @@ export function HopTable({ snapshot, route, followed, hasEvents }: Props): JSX.E
           </div>
         ) : (
           <>
-            <DetailsHeading key={`${subject} ${index}`} {...{ snapshot, flow, index }} />
+            <DetailsHeading key={`${requestKey} ${index}`} {...{ snapshot, flow, index }} />
             <HopDetails {...{ snapshot, route, index, hasEvents }} />
           </>
         )}
@@ -172,9 +172,9 @@ interface RowProps extends Pick<RowsProps, 'flow' | 'onChoose'> {
 
 const Row = memo(function Row({ flow, hop, index, isCurrent, isMarked, onChoose }: RowProps): JSX.Element {
   const before = flow.hops[index - 1];
-  const place = placeOf(flow, hop);
-  const startsGroup = !before || placeOf(flow, before).machine !== place.machine || before.way !== hop.way;
-  const look = isCurrent
+  const place = locationOf(flow, hop);
+  const startsGroup = !before || locationOf(flow, before).machine !== place.machine || before.way !== hop.way;
+  const rowClasses = isCurrent
     ? 'bg-inverse font-semibold text-on-inverse'
     : `${isMarked ? 'bg-accent-soft' : 'hover:bg-raise'} ${hop.result === 'dropped' ? 'font-semibold text-danger' : hop.way === 'back' ? 'text-t2' : ''}`;
   const cell = 'py-[3px] pr-3';
@@ -183,7 +183,7 @@ const Row = memo(function Row({ flow, hop, index, isCurrent, isMarked, onChoose 
     <tr
       data-in-step={isMarked || undefined}
       aria-current={isCurrent ? 'step' : undefined}
-      className={`cursor-pointer border-t align-top ${startsGroup ? 'border-line2' : 'border-line'} ${look}`}
+      className={`cursor-pointer border-t align-top ${startsGroup ? 'border-line2' : 'border-line'} ${rowClasses}`}
       onClick={() => onChoose(index)}
     >
       <td className={`${cell} pl-4 whitespace-nowrap ${isMarked ? 'shadow-[inset_5px_0_var(--accent)]' : ''}`}>

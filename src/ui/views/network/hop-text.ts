@@ -82,7 +82,7 @@ export function hopExplanation(snapshot: Snapshot, flow: FlowView, hop: Hop): [r
 }
 
 /** The engine repeats a packet from the link that lost it, but it is the sender that retransmits. */
-export function placeOf({ hops }: FlowView, hop: Hop): Pick<Hop, 'machine' | 'room'> {
+export function locationOf({ hops }: FlowView, hop: Hop): Pick<Hop, 'machine' | 'room'> {
   if (hop.ruleCode.code !== 'retransmit') return hop;
   return hops.find(({ room, result }) => (hop.way === 'out' ? room === 'client' : result === 'delivered')) ?? hop;
 }
@@ -161,8 +161,8 @@ export function hopTableText(snapshot: Snapshot, flow: FlowView): string {
     String(index + 1),
     elapsedText(flow, hop),
     hop.way === 'out' ? t`request` : t`reply`,
-    nodeName(placeOf(flow, hop)),
-    stageName(placeOf(flow, hop).room),
+    nodeName(locationOf(flow, hop)),
+    stageName(locationOf(flow, hop).room),
     ruleText(hop),
     changeText(hop),
   ]);

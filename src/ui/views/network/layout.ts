@@ -3,7 +3,7 @@
  * its tasks and its load balancer, which stands next to the networks.
  */
 
-import type { AskedDrawings } from '../../../course/format/page-parts.ts';
+import type { RequestedDrawings } from '../../../course/format/page-parts.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Box } from '../../state/geometry.ts';
 import type { Measure } from '../canvas/geometry.ts';
@@ -18,7 +18,7 @@ import type { Tile } from '../parts/tile.ts';
 import { hostsPassed } from '../parts/wiring/parties.ts';
 import { placePorts } from '../parts/wiring/port-boxes.ts';
 import { innerSize, railsOf, type WiredCard, type WiredLayout } from '../parts/wiring/wired-layout.ts';
-import { type Scene, type SceneNode, sceneOf } from './scene.ts';
+import { type NetworkScene, type SceneNode, sceneOf } from './scene.ts';
 import type { Subject } from './subject.ts';
 
 export interface Card extends WiredCard {
@@ -26,7 +26,7 @@ export interface Card extends WiredCard {
 }
 
 export interface Layout extends WiredLayout {
-  model: Scene;
+  model: NetworkScene;
   cards: ReadonlyMap<string, Card>;
   /** The number of nodes that are left out because the cluster is too large. */
   hidden: number;
@@ -42,7 +42,7 @@ export function layoutNetwork(
   snapshot: Snapshot,
   filtered: Shown,
   subject: Subject,
-  asked: AskedDrawings,
+  asked: RequestedDrawings,
   space: Space,
 ): Layout | null {
   const passed = hostsPassed(subject.drawn?.story.steps ?? []);
@@ -57,24 +57,24 @@ export function layoutNetwork(
   const frame = fits ?? frameOf(scene, space);
   if (!frame) return null;
   const whole = cardsOf(scene, frame, space.measure);
-  const isParty = ({ ref }: Tile): boolean => scene.parties.includes(ref);
+  const isOnPath = ({ ref }: Tile): boolean => scene.parties.includes(ref);
   const isUnnamed = ({ tile, counted = [tile], face }: PlacedTile): boolean =>
-    counted.some(isParty) && (counted.length > 1 || face.size === 'square');
+    counted.some(isOnPath) && (counted.length > 1 || face.size === 'square');
   const isReduced = subject.source !== 'background' && whole.some(({ tiles }) => tiles.some(isUnnamed));
-  const nodes = scene.nodes.map((node) => ({ ...node, tiles: node.tiles.filter(isParty) }));
+  const nodes = scene.nodes.map((node) => ({ ...node, tiles: node.tiles.filter(isOnPath) }));
   const cards = isReduced ? cardsOf({ ...scene, nodes }, frame, space.measure) : whole;
   const hidden = machines.length - kept.machines.length;
   return { ...frame, model: scene, cards: new Map(cards.map((card) => [card.node.name, card])), hidden, isReduced };
 }
 
-function cardsOf(scene: Scene, frame: Frame, measure: Measure): Card[] {
+function cardsOf(scene: NetworkScene, frame: Frame, measure: Measure): Card[] {
   const { boxes, form, isSideways } = frame;
   const heads = cardHeads(scene.nodes, form, innerSize(frame), measure);
   return fillEvenly(scene.nodes, (index, least) => {
     const [node, box, head] = [scene.nodes[index]!, boxes[index]!, heads[index]!];
     const body = { ...head.body, x: box.x + head.body.x, y: box.y + head.body.y };
     const { rails, railPitch, room } = railsOf(node, body, scene, isSideways);
-    const [tasks, balancer] = node.balancer ? divided(body, room, isSideways) : [body];
+    const [tasks, balancer] = node.balancer ? splitCardBody(body, room, isSideways) : [body];
     const filling = fillRoom(node.tiles, [{ box: tasks, rails: room, isSideways, measure }], least, scene.parties);
     return {
       ...filling,
@@ -93,7 +93,7 @@ function cardsOf(scene: Scene, frame: Frame, measure: Measure): Card[] {
  * Divides a card's body between its tasks and its load balancer. `rails` is the space that the networks' lines need
  * beside them. A card that is too low for two rows has the load balancer before the tasks, if it is wide enough.
  */
-function divided(body: Box, rails: number, isSideways: boolean): [tasks: Box, balancer?: Box] {
+function splitCardBody(body: Box, rails: number, isSideways: boolean): [tasks: Box, balancer?: Box] {
   const { row, titled, widthOnSide, besideFrom, gap } = BALANCER;
   const { height: line } = TILE_SIZES.line;
   if (isSideways && body.h >= titled + 2 * (line + gap)) {

@@ -9,7 +9,7 @@ import type { Route } from '../../../diagnosis/requests/route.ts';
 import { isIntroduced } from '../../../diagnosis/words/introduced-terms.ts';
 import type { Hop } from '../../../protocol/network-view.ts';
 import type { Exchange } from '../../../protocol/request-story.ts';
-import { type Crossing, TUNNEL_PARTS } from './crossing.ts';
+import { TUNNEL_PARTS, type TunnelCrossing } from './tunnel-crossing.ts';
 
 export type MechanismId = 'dns' | 'entry' | 'balancer' | 'bridge' | 'wrap' | 'wire' | 'unwrap' | 'task';
 
@@ -23,10 +23,10 @@ export interface Mechanism {
 }
 
 /** Returns the mechanisms that have given a new connection its destination. */
-export const addressing = (route: Route): Mechanism[] =>
+export const addressingMechanisms = (route: Route): Mechanism[] =>
   [lookup(route), entry(route), balancer(route)].filter((one) => one !== null);
 
-export function openConnection({ sent, received }: NonNullable<Exchange['reused']>): Mechanism {
+export function reusedConnection({ sent, received }: NonNullable<Exchange['reused']>): Mechanism {
   return {
     id: 'entry',
     title: t`Reused connection`,
@@ -89,7 +89,7 @@ function balancer({ attempt, balancing }: Route): Mechanism | null {
 
 export const localBridge = (): Mechanism => ({ id: 'bridge', title: t`Local bridge` });
 
-export function tunnel({ outer: { network, vni }, reached }: Crossing): Mechanism[] {
+export function tunnel({ outer: { network, vni }, reached }: TunnelCrossing): Mechanism[] {
   const hint = t`The real network routes by the nodes' addresses on the outside. VNI ${vni} stands for the overlay network “${network}”.`;
   const parts: Mechanism[] = [
     { id: 'wrap', title: t`Wrap` },

@@ -19,12 +19,12 @@ import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { useCutStripHeight } from '../canvas/tools/cut-strip.tsx';
 import { type StageSplit, useStage } from '../parts/columns/use-stage.ts';
 import { ExampleBar } from './example-bar.tsx';
-import { FirstLevel } from './first-level.tsx';
 import { Heading } from './heading.tsx';
 import { HopTable } from './hop-table.tsx';
 import { NetworksTable } from './networks-table.tsx';
 import { PacketPicture } from './packet-picture.tsx';
 import { Controls, RequestControls } from './request-controls.tsx';
+import { RouteLevel } from './route-level.tsx';
 import { useNetworkView } from './shown-request.ts';
 import { isCaptionBusy, type Subject } from './subject.ts';
 import { useSubject } from './use-subject.ts';
@@ -72,7 +72,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         className={`flex min-h-0 flex-1 ${depth === 'route' ? '' : 'flex-col overflow-x-hidden overflow-y-auto'}`}
       >
         {depth === 'route' ? (
-          <FirstLevel {...{ snapshot, shown, subject, stage, canSend, heading }}>{onPhone}</FirstLevel>
+          <RouteLevel {...{ snapshot, shown, subject, stage, canSend, heading }}>{onPhone}</RouteLevel>
         ) : (
           <Details {...{ snapshot, shown, subject, stage, isCompact, showsNetworks, setShowsNetworks }}>
             {heading}
@@ -100,26 +100,26 @@ function Details(props: DetailsProps): JSX.Element {
   const { snapshot, shown, subject, stage, isCompact, showsNetworks, setShowsNetworks, children } = props;
   const { route, source, drawn } = subject;
   const followed = source === 'followed' ? drawn : null;
-  const isSecond = useNetworkView(({ depth }) => depth === 'steps');
+  const isPacketLevel = useNetworkView(({ depth }) => depth === 'steps');
   const isLarge = stage.height >= LARGE.height && stage.width >= LARGE.width;
   return (
     <>
       <div className="flex min-h-7 flex-none flex-wrap items-center gap-x-2 px-5 *:first:mr-auto phone:px-2.5">
         {children}
-        {isSecond && route && !isLarge && (
+        {isPacketLevel && route && !isLarge && (
           <Button variant="quiet" size="small" icon={Network} onClick={() => setShowsNetworks(!showsNetworks)}>
             {showsNetworks ? t`Show this request` : t`Show all networks`}
           </Button>
         )}
       </div>
       <ExampleBar className="mx-4 mb-1" />
-      {isSecond && route && (!showsNetworks || isLarge) && (
+      {isPacketLevel && route && (!showsNetworks || isLarge) && (
         <PacketPicture {...{ snapshot, route, followed, isCompact }} />
       )}
-      {isSecond && (showsNetworks || isLarge || !route) && (
+      {isPacketLevel && (showsNetworks || isLarge || !route) && (
         <NetworksTable machines={shown.machines} services={shown.services} />
       )}
-      {!isSecond &&
+      {!isPacketLevel &&
         (route ? (
           <HopTable {...{ snapshot, route, followed }} hasEvents={source === 'traced'} />
         ) : (
@@ -138,8 +138,8 @@ function useNetworksTable({ source, drawn }: Subject): [isShown: boolean, setIsS
   const asked = useAskedPanels((state) => state.panels);
   useEffect(() => {
     if (!asked) return;
-    const isMiddle = asked.includes('packet') || asked.includes('networks');
-    useNetworkView.getState().setDepth(asked.includes('hops') ? 'hops' : isMiddle ? 'steps' : 'route');
+    const asksForPacketLevel = asked.includes('packet') || asked.includes('networks');
+    useNetworkView.getState().setDepth(asked.includes('hops') ? 'hops' : asksForPacketLevel ? 'steps' : 'route');
     setIsShown(asked.includes('networks'));
     return () => useNetworkView.getState().setDepth('route');
   }, [asked]);

@@ -32,7 +32,7 @@ const REFRESH_MS = 400;
 const MAX_NODES = 50;
 const MAX_CONTAINERS = 24;
 const MAX_GOSSIP_SENTENCES = 3;
-const LEAST_COLUMNS_WIDTH = 728;
+const MIN_COLUMNS_WIDTH = 728;
 const OUTLINE = 'outline-t1 data-highlight:outline-2 data-[highlight=hovered]:outline-line2';
 
 const readSnapshot = () => useCluster.getState().snapshot;
@@ -138,7 +138,7 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
           </p>
         )}
       </div>
-      <Status snapshot={snapshot} />
+      <GossipStatus snapshot={snapshot} />
     </section>
   );
 }
@@ -149,7 +149,7 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
 function useStacking(columns: number): [RefObject<HTMLDivElement | null>, boolean] {
   const [scroller, { width }] = useElementSize<HTMLDivElement>();
   const [tooWide, setTooWide] = useState({ columns: 0, width: 0 });
-  const isStacked = width < LEAST_COLUMNS_WIDTH || (tooWide.columns === columns && tooWide.width === width);
+  const isStacked = width < MIN_COLUMNS_WIDTH || (tooWide.columns === columns && tooWide.width === width);
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element && !isStacked && element.scrollWidth > element.clientWidth) setTooWide({ columns, width });
@@ -246,7 +246,7 @@ function Member({ snapshot, network, endpoint, rates }: MemberProps): JSX.Elemen
   const condition = conditionOn(endpoint.machine, ref, snapshot);
   const hueIndex = serviceWithId(snapshot, endpoint.service)?.hueIndex ?? NO_SERVICE;
   const shorten = useShortNames();
-  const trouble = troubleWord(condition);
+  const problem = troubleWord(condition);
   const rate = rates.get(endpoint.container);
   return (
     <button
@@ -259,7 +259,7 @@ function Member({ snapshot, network, endpoint, rates }: MemberProps): JSX.Elemen
     >
       <b>{shorten(withoutIds(endpoint.name))}</b>
       <span className="font-mono">{endpoint.interfaces.find((one) => one.network === network)?.address}</span>
-      {trouble && <span className="text-(--state-ink)">{trouble}</span>}
+      {problem && <span className="text-(--state-ink)">{problem}</span>}
       {endpoint.service !== null && endpoint.binding !== 'enabled' && <span>{t`no new connections`}</span>}
       {rate !== undefined && <b>{rateText(rate)}</b>}
     </button>
@@ -310,7 +310,7 @@ function balancerText(service: string, tasks: number): string {
   return plural(tasks, { one: `${service} VIP: # task`, other: `${service} VIP: # tasks` });
 }
 
-function Status({ snapshot }: { snapshot: Snapshot }) {
+function GossipStatus({ snapshot }: { snapshot: Snapshot }) {
   const gaps = gapSentences(snapshot);
   const gossip = gaps.length > 0 ? gaps : membershipSentences(snapshot.network?.gossip ?? []);
   return (

@@ -3,21 +3,21 @@ import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { PacketHeader } from '../../../protocol/network-view.ts';
 import type { RequestStep, StepKind } from '../../../protocol/request-story.ts';
 import type { Followed } from '../../state/followed.ts';
-import { type Crossing, crossingOf, TUNNEL_PARTS } from './crossing.ts';
 import { goesBack } from './followed-route.ts';
 import {
-  addressing,
+  addressingMechanisms,
   localBridge,
   type Mechanism,
   type MechanismId,
-  openConnection,
+  reusedConnection,
   server,
   tunnel,
 } from './mechanisms.ts';
+import { TUNNEL_PARTS, type TunnelCrossing, tunnelCrossingOf } from './tunnel-crossing.ts';
 
 export interface PacketModel {
   mechanisms: Mechanism[];
-  crossing: Crossing | null;
+  crossing: TunnelCrossing | null;
   /** The packet goes from the server to the caller. */
   isBack: boolean;
   /** The packet while it stays on one node, with the addresses that the step has replaced. */
@@ -35,11 +35,11 @@ export function packetModel(route: Route, followed: Followed | null): PacketMode
   const later = isBack || reused ? (step ?? followed?.story.steps[0]) : undefined;
   const hops = later?.hops ?? route.attempt;
   const hasArrived = later !== undefined && later.kind !== 'drop';
-  const crossing = crossingOf(hops, route.drop?.hop, hasArrived);
+  const crossing = tunnelCrossingOf(hops, route.drop?.hop, hasArrived);
   const bridge = hops.find(({ room, machine }) => room === 'bridge' && machine === route.entry);
   const meetsServer = isBack || hasArrived || hops.some(({ room }) => room === 'task' || room === 'app');
   const mechanisms = [
-    ...(reused ? [openConnection(reused)] : addressing(route)),
+    ...(reused ? [reusedConnection(reused)] : addressingMechanisms(route)),
     ...(crossing ? tunnel(crossing) : bridge ? [localBridge()] : []),
     ...(meetsServer && route.task && (crossing || route.task.machine === route.entry) ? [server(route)] : []),
   ];
@@ -48,13 +48,21 @@ export function packetModel(route: Route, followed: Followed | null): PacketMode
   const failed = crossing?.loss ? 'wire' : route.drop || route.status === 'failed' ? end : undefined;
   const isOnNode = route.drop?.segment !== 'to-entry';
   const local = bridge ? { after: bridge.after } : (isOnNode && (later ?? step)?.addresses) || null;
-  return { mechanisms, crossing, isBack, local, failed, current: step ? passedIn(step, ids, failed) : [] };
+  return { mechanisms, crossing, isBack, local, failed, current: step ? mechanismsPassedIn(step, ids, failed) : [] };
 }
 
-const EXPLAINED: Partial<Record<StepKind, MechanismId>> = { lookup: 'dns', enter: 'entry', balance: 'balancer' };
+const MECHANISM_OF_STEP: Partial<Record<StepKind, MechanismId>> = {
+  lookup: 'dns',
+  enter: 'entry',
+  balance: 'balancer',
+};
 
-function passedIn({ kind }: RequestStep, ids: readonly MechanismId[], failed?: MechanismId): readonly MechanismId[] {
-  const only = EXPLAINED[kind] ?? failed;
+function mechanismsPassedIn(
+  { kind }: RequestStep,
+  ids: readonly MechanismId[],
+  failed?: MechanismId,
+): readonly MechanismId[] {
+  const only = MECHANISM_OF_STEP[kind] ?? failed;
   if (only) return [only];
   if (ids.includes('unwrap')) return TUNNEL_PARTS;
   return ids.includes('bridge') ? ['bridge'] : ids.filter((id) => id !== 'dns').slice(-1);

@@ -21,9 +21,9 @@ import { allLooks } from '../parts/columns/service-looks.ts';
 import { TILE_SIZES } from '../parts/sizes.ts';
 import { lineWidth, tileFace } from '../parts/tile-face.ts';
 import { partyTile } from '../parts/wiring/parties.ts';
-import { type Crossing, TUNNEL_PARTS } from './crossing.ts';
 import type { Mechanism, MechanismId } from './mechanisms.ts';
 import { mechanismAt, type PacketModel, packetModel } from './packet-model.ts';
+import { TUNNEL_PARTS, type TunnelCrossing } from './tunnel-crossing.ts';
 import './packet-picture.css';
 
 const MAX_CANDIDATES = 3;
@@ -46,7 +46,8 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
   const colour = useNetworkColour()(crossing?.outer.network ?? '');
   const upcoming = current ? model.current.slice(model.current.indexOf(current) + 1) : [];
   const mechanismOf = (id: MechanismId): Mechanism | undefined => mechanisms.find((one) => one.id === id);
-  const framed = TUNNEL_PARTS.find((id) => id === (current ?? failed)) ?? (mechanismOf('wire') ? 'wire' : 'wrap');
+  const encapsulatedAt =
+    TUNNEL_PARTS.find((id) => id === (current ?? failed)) ?? (mechanismOf('wire') ? 'wire' : 'wrap');
   // The caller's node stays on the left, so a reply is wrapped on the right.
   const [nearPart, farPart] = isBack ? (['unwrap', 'wrap'] as const) : (['wrap', 'unwrap'] as const);
   const outerAddress = (part: MechanismId): string | undefined =>
@@ -62,7 +63,7 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
   };
   const packet = (id: MechanismId): ReactNode => {
     if (!crossing) return local && <PacketHeaders header={local.after} before={local.before} />;
-    if (id === framed) return <PacketHeaders header={crossing.inner} outer={crossing.outer} />;
+    if (id === encapsulatedAt) return <PacketHeaders header={crossing.inner} outer={crossing.outer} />;
     // A packet is never bare on the wire.
     return id !== 'wire' && mechanismOf(id) && !upcoming.includes(id) && <PacketHeaders header={crossing.inner} />;
   };
@@ -165,7 +166,7 @@ function Arrow({ isStopped = false }: { isStopped?: boolean }): JSX.Element {
   );
 }
 
-function WireNote({ crossing: { loss, outer } }: { crossing: Crossing }): JSX.Element {
+function WireNote({ crossing: { loss, outer } }: { crossing: TunnelCrossing }): JSX.Element {
   if (!loss) return <Readability outer={outer} />;
   const notes = {
     lost: t`Lost on the way`,

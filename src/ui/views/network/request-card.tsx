@@ -14,7 +14,7 @@ import { dnsRecords } from './scene.ts';
 import type { Subject } from './subject.ts';
 
 const CARD = 'rounded-card bg-card px-2.5 py-1.5 text-small/4 wrap-anywhere shadow-card';
-const MOST_RECORDS = 6;
+const MAX_RECORDS = 6;
 
 interface Props {
   snapshot: Snapshot;
@@ -28,10 +28,10 @@ interface CardProps extends Props {
 }
 
 /** Lists the request's steps, unless it is followed: then the caption and the time bar narrate them. */
-export function RequestCard({ snapshot, subject, tells, children }: CardProps): JSX.Element {
+export function RequestCard({ snapshot, subject, tells: detail, children }: CardProps): JSX.Element {
   const { drawn, route, source } = subject;
   const notes = route && endNotes(route);
-  const steps = source === 'followed' || tells === 'outcome' ? [] : (drawn?.story.steps.filter(hasNumber) ?? []);
+  const steps = source === 'followed' || detail === 'outcome' ? [] : (drawn?.story.steps.filter(hasNumber) ?? []);
   const noteOf = (step: RequestStep): string | undefined => {
     if (step.kind === 'send') return notes?.task;
     return step === steps[0] ? notes?.client : undefined;
@@ -46,7 +46,7 @@ export function RequestCard({ snapshot, subject, tells, children }: CardProps): 
               key={step.startMs}
               followed={followedAt(drawn!.story, drawn!.story.steps.indexOf(step))}
               note={noteOf(step)}
-              hasDetails={tells === 'details'}
+              hasDetails={detail === 'details'}
               snapshot={snapshot}
             />
           ))}
@@ -89,21 +89,21 @@ function DnsRecords({ snapshot, subject }: Props): JSX.Element | null {
       <b className="basis-full">
         {t`DNS, no VIP:`} <code>{serviceWithId(snapshot, subject.serviceId ?? null)?.name}</code>
       </b>
-      {records.slice(0, MOST_RECORDS).map((address) => (
+      {records.slice(0, MAX_RECORDS).map((address) => (
         <code key={address} className="rounded-tag bg-raise px-1">
           {address}
         </code>
       ))}
-      {records.length > MOST_RECORDS && `+${records.length - MOST_RECORDS}`}
+      {records.length > MAX_RECORDS && `+${records.length - MAX_RECORDS}`}
     </p>
   );
 }
 
 export function ClientCard({
   subject: { route, drawn, ports },
-  tells,
+  tells: detail,
 }: Pick<CardProps, 'subject' | 'tells'>): JSX.Element | null {
-  const isLow = tells === 'outcome';
+  const isLow = detail === 'outcome';
   const isSender = drawn?.story.exchanges[0]?.caller.is === 'client';
   if (!isSender && ports.length === 0) return null;
   const flow = drawn?.story.exchanges[0]?.flow ?? route?.flow;

@@ -22,7 +22,7 @@ import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
 import type { StageSplit } from '../parts/columns/use-stage.ts';
 import { beginExample, examplesFor } from './examples.ts';
 import { useSender, useSendRequest } from './send-request.ts';
-import { type Depth, newestFirst, useNetworkView } from './shown-request.ts';
+import { type DetailLevel, newestFirst, useNetworkView } from './shown-request.ts';
 import type { Subject } from './subject.ts';
 
 const MAX_LISTED_REQUESTS = 40;
@@ -53,7 +53,7 @@ export function Controls(props: Props): JSX.Element {
       className={`z-10 flex flex-none flex-wrap items-center justify-end pr-3.5 phone:order-1 phone:px-2! phone:py-0.5 ${isInLane ? 'absolute inset-x-0 top-0' : ''}`}
       style={{ paddingLeft: sidebarWidth(stage.width).margin }}
     >
-      <TabList<Depth>
+      <TabList<DetailLevel>
         name={t`Level of detail`}
         controls="network-depth"
         tabs={[
@@ -166,12 +166,12 @@ function RequestPicker(props: PickerProps): JSX.Element {
   const { shown, openedAt, isIconOnly } = props;
   const canFollow = useCanFollow();
   // We keep the last live snapshot, because that of a followed request's step lacks the requests that came later.
-  const atRest = useRef(props.snapshot);
+  const liveSnapshot = useRef(props.snapshot);
   useEffect(() => {
-    if (!props.snapshot.followed) atRest.current = props.snapshot;
+    if (!props.snapshot.followed) liveSnapshot.current = props.snapshot;
   });
   const sections = (): MenuSection[] => {
-    const snapshot = props.snapshot.followed ? atRest.current : props.snapshot;
+    const snapshot = props.snapshot.followed ? liveSnapshot.current : props.snapshot;
     const { flows = [], sample } = snapshot.network ?? {};
     const pick = (id: number | 'sample', flow: FlowView): void => {
       useNetworkView.getState().pick(id, flows);

@@ -2,7 +2,7 @@
  * Builds the model that the Network view lays out: the nodes and their tasks, with the load balancers and addresses of
  * the service that the shown request is for.
  */
-import type { AskedDrawings } from '../../../course/format/page-parts.ts';
+import type { RequestedDrawings } from '../../../course/format/page-parts.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView, EndpointView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -19,7 +19,7 @@ export interface SceneNode extends WiredNode {
   balancer: BalancerView | undefined;
 }
 
-export interface Scene extends ColumnPlan {
+export interface NetworkScene extends ColumnPlan {
   nodes: SceneNode[];
   pending: Tile[];
   /** The name of the load balancers' network. */
@@ -31,7 +31,12 @@ export interface Scene extends ColumnPlan {
 const addressOn = ({ interfaces }: EndpointView, network?: string): string | undefined =>
   interfaces.find(({ networkName }) => networkName === network)?.address;
 
-export function sceneOf(snapshot: Snapshot, shown: Shown, subject: Subject, asked: AskedDrawings = {}): Scene {
+export function sceneOf(
+  snapshot: Snapshot,
+  shown: Shown,
+  subject: Subject,
+  asked: RequestedDrawings = {},
+): NetworkScene {
   const { drawn, serviceId, route } = subject;
   const { balancers = [], endpoints = [] } = snapshot.network ?? {};
   const steps = drawn?.story.steps ?? [];
@@ -39,13 +44,13 @@ export function sceneOf(snapshot: Snapshot, shown: Shown, subject: Subject, aske
   const looks = allLooks(snapshot);
   const overlay = plan.networks.find(({ name }) => name === subject.network);
   const endpointOf = new Map(endpoints.map((one) => [one.container, one]));
-  const isOwn = ({ serviceId: id, container }: Tile): boolean =>
+  const isOfShownService = ({ serviceId: id, container }: Tile): boolean =>
     serviceId !== undefined && (id ?? endpointOf.get(container ?? '')?.service) === serviceId;
   // A client of a published port never meets the tasks' addresses.
   const hasAddresses = route ? route.via === 'vip' || route.via === 'direct' || route.via === 'none' : !subject.port;
   const tiles = tilesByMachine(snapshot, shown, looks, {
     detailsOf(_host, tile) {
-      const endpoint = hasAddresses && isOwn(tile) && tile.canBeKilled && endpointOf.get(tile.container!);
+      const endpoint = hasAddresses && isOfShownService(tile) && tile.canBeKilled && endpointOf.get(tile.container!);
       const text = endpoint && addressOn(endpoint, subject.network);
       return text ? [{ text }] : [];
     },

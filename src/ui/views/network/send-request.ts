@@ -18,11 +18,11 @@ const initial: SenderState = { node: null, port: null, isWaiting: false };
 
 export const useSender = create<SenderState>()(() => initial);
 
-let newest = 0;
+let latestRequestId = 0;
 
 useCluster.subscribe((state, before) => {
   if (state.sessionNumber === before.sessionNumber) return;
-  newest += 1;
+  latestRequestId += 1;
   useSender.setState(initial);
 });
 
@@ -34,13 +34,13 @@ export function useSendRequest(): (node: string, port: number) => Promise<void> 
 async function sendRequest(node: string, port: number, canFollow: boolean): Promise<void> {
   const { selection, select } = useCluster.getState();
   if (selection?.startsWith('flow:')) select(null);
-  const own = ++newest;
+  const requestId = ++latestRequestId;
   useSender.setState({ node, port, isWaiting: true });
   try {
     await (canFollow ? sendAndFollow(node, port) : sendFromOutside(node, port).result);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    if (own === newest) printNote(shownTerminal(), `${t`The request could not be sent.`} ${reason}`);
+    if (requestId === latestRequestId) printNote(shownTerminal(), `${t`The request could not be sent.`} ${reason}`);
   }
-  if (own === newest) useSender.setState({ isWaiting: false });
+  if (requestId === latestRequestId) useSender.setState({ isWaiting: false });
 }

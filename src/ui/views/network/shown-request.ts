@@ -9,7 +9,7 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { FlowView, NetworkView } from '../../../protocol/network-view.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 
-export type Depth = 'route' | 'steps' | 'hops';
+export type DetailLevel = 'route' | 'steps' | 'hops';
 
 /** A request picked from the list. The pick lapses when a newer request than `newest` is sent. */
 export interface PickedRequest {
@@ -18,9 +18,9 @@ export interface PickedRequest {
 }
 
 interface NetworkViewState {
-  depth: Depth;
+  depth: DetailLevel;
   picked: PickedRequest | null;
-  setDepth(depth: Depth): void;
+  setDepth(depth: DetailLevel): void;
   /** `flows` are those that the user has chosen from. */
   pick(id: PickedRequest['id'], flows: readonly FlowView[]): void;
 }

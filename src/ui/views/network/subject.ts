@@ -11,14 +11,14 @@ import { currentOf } from '../../../protocol/story.ts';
 import type { Followed } from '../../state/followed.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { type PublishedPort, publishedPorts } from '../canvas/request/published-ports.ts';
-import { formerRoute } from './direct-calls.ts';
+import { asFollowedRequest } from './as-followed-request.ts';
+import { lastRouteToAddress } from './direct-calls.ts';
+import { hasPathFailedSince } from './failed-path.ts';
 import { followedRoute } from './followed-route.ts';
-import { isOvertaken } from './overtaken.ts';
-import { restingRequest } from './resting-request.ts';
 import { type PickedRequest, shownFlow } from './shown-request.ts';
 
 /** The inputs to the choice, besides the snapshot. */
-export interface Choices {
+export interface SubjectInputs {
   followed?: Followed | null;
   selection?: ObjectRef | null;
   picked?: PickedRequest | null;
@@ -33,7 +33,7 @@ export interface Choices {
   /** A request that has just failed, and that stays until it has been read. */
   failure?: FlowView | null;
   /** A deeper level is open, so the request stays even if its path is no longer possible. */
-  isStudied?: boolean;
+  isDetailOpen?: boolean;
 }
 
 export interface Subject {
@@ -57,18 +57,18 @@ export interface Subject {
   port: PublishedPort | undefined;
 }
 
-export function subjectOf(snapshot: Snapshot, choices: Choices): Subject {
+export function subjectOf(snapshot: Snapshot, choices: SubjectInputs): Subject {
   const { followed, services, askedId, chosenPort } = choices;
   const { route, source } = requestOf(snapshot, choices);
-  const lapse = route && !isChosen(route, source, choices) ? lapseOf(snapshot, route) : null;
-  const drawn = followed ?? (route && !lapse ? restingRequest(snapshot, route) : null);
+  const lapse = route && !isChosen(route, source, choices) ? outdatedReasonOf(snapshot, route) : null;
+  const drawn = followed ?? (route && !lapse ? asFollowedRequest(snapshot, route) : null);
   const ports = publishedPorts(snapshot, services);
   const port =
     ports.find((one) => one.port === chosenPort) ?? ports.find((one) => one.service?.id === askedId) ?? ports[0];
   // A lesson's service goes before that of the background traffic, but not before that of the user's request.
   const reached = route && !(askedId && source === 'background') ? targetOf(snapshot, route) : undefined;
-  const offered = askedId ?? port?.service?.id ?? publishing(snapshot, port?.port)?.service ?? services[0]?.id;
-  return { route, source, lapse, drawn, ports, port, ...(reached ?? usualTarget(snapshot, offered)) };
+  const offered = askedId ?? port?.service?.id ?? balancerForPort(snapshot, port?.port)?.service ?? services[0]?.id;
+  return { route, source, lapse, drawn, ports, port, ...(reached ?? defaultTarget(snapshot, offered)) };
 }
 
 type Target = Pick<Subject, 'serviceId' | 'network'>;
@@ -84,23 +84,23 @@ function targetOf(snapshot: Snapshot, route: Route): Target | undefined {
   const balancer =
     balancers.find(({ key }) => key === `${balancing?.machine}/${balancing?.mark}`) ??
     (via === 'mesh' || via === 'port'
-      ? publishing(snapshot, flow.target.port)
+      ? balancerForPort(snapshot, flow.target.port)
       : balancers.find(({ virtualIp }) => virtualIp === address));
   if (balancer) return { serviceId: balancer.service, network: overlayName(snapshot, balancer.network) };
-  const { service, attempt: hops } = formerRoute(snapshot, route) ?? route;
+  const { service, attempt: hops } = lastRouteToAddress(snapshot, route) ?? route;
   return service && { serviceId: service.id, network: hops.find((hop) => hop.network)?.network };
 }
 
 /** Without a request, a service is shown on the routing mesh if it publishes a port, and else on its first network. */
-function usualTarget(snapshot: Snapshot, serviceId: string | undefined): Target {
+function defaultTarget(snapshot: Snapshot, serviceId: string | undefined): Target {
   const meshed = snapshot.network?.balancers.find(({ service, ports }) => service === serviceId && ports.length > 0);
   const own = serviceWithId(snapshot, serviceId ?? null)?.networks?.[0];
   return { serviceId, network: overlayName(snapshot, meshed?.network ?? own?.id) };
 }
 
 /** The user's own requests go before the background traffic, and an unread failure before a success. */
-function requestOf(snapshot: Snapshot, choices: Choices): Pick<Subject, 'route' | 'source'> {
-  const { followed, selection = null, picked = null, askedId, sample, failure, isStudied } = choices;
+function requestOf(snapshot: Snapshot, choices: SubjectInputs): Pick<Subject, 'route' | 'source'> {
+  const { followed, selection = null, picked = null, askedId, sample, failure, isDetailOpen: isStudied } = choices;
   if (followed) return { route: followedRoute(snapshot, followed), source: 'followed' };
   const typed = snapshot.typedRequest;
   if (typed?.ref.copyOf !== undefined && typed.ref.flow !== LOOKUP_FLOW)
@@ -124,13 +124,17 @@ export function isCaptionBusy({ story }: Snapshot): boolean {
 }
 
 /** Returns true if the user asked for this request. Only then is its path drawn even if it is outdated. */
-function isChosen({ flow }: Route, source: Subject['source'], { selection, picked, isStudied }: Choices): boolean {
+function isChosen(
+  { flow }: Route,
+  source: Subject['source'],
+  { selection, picked, isDetailOpen: isStudied }: SubjectInputs,
+): boolean {
   const isAsked = selection?.startsWith('flow:') || picked?.id === flow.id;
   return source === 'followed' || source === 'copy' || Boolean(isStudied || isAsked);
 }
 
-const lapseOf = (snapshot: Snapshot, route: Route): Subject['lapse'] =>
-  isOvertaken(snapshot, route) ? 'failed' : isOutdated(snapshot, route) ? 'ended' : null;
+const outdatedReasonOf = (snapshot: Snapshot, route: Route): Subject['lapse'] =>
+  hasPathFailedSince(snapshot, route) ? 'failed' : isOutdated(snapshot, route) ? 'ended' : null;
 
-const publishing = ({ network }: Snapshot, port: number | undefined): BalancerView | undefined =>
+const balancerForPort = ({ network }: Snapshot, port: number | undefined): BalancerView | undefined =>
   network?.balancers.find(({ ports }) => ports.some(({ published }) => published === port));

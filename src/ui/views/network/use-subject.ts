@@ -13,14 +13,14 @@ import { type Subject, subjectOf } from './subject.ts';
 import { useUnreadFailure } from './unread-failure.ts';
 
 export function useSubject(snapshot: Snapshot, services: readonly ServiceView[], hasSidebar: boolean): Subject {
-  const isStudied = useNetworkView(({ depth }) => depth !== 'route');
+  const isDetailOpen = useNetworkView(({ depth }) => depth !== 'route');
   const picked = useNetworkView((state) => state.picked);
   const selection = useCluster((state) => state.selection);
-  const sample = useSample(snapshot, isStudied);
+  const sample = useSample(snapshot, isDetailOpen);
   const failure = useUnreadFailure(shownFlow(snapshot.network, selection, picked) !== null);
-  const isFlowing = useCluster((state) => state.snapshot?.network?.loads.some(({ running }) => running));
+  const hasRunningLoad = useCluster((state) => state.snapshot?.network?.loads.some(({ running }) => running));
   // Without the sidebar that explains it, the background traffic also waits during a story's recap.
-  const hasBackground = isStudied || picked !== null || (isFlowing && (hasSidebar || !snapshot.story));
+  const hasBackground = isDetailOpen || picked !== null || (hasRunningLoad && (hasSidebar || !snapshot.story));
   return subjectOf(snapshot, {
     followed: useShownStep(),
     selection,
@@ -30,7 +30,7 @@ export function useSubject(snapshot: Snapshot, services: readonly ServiceView[],
     chosenPort: useSender((state) => state.port),
     sample: hasBackground ? sample : null,
     failure,
-    isStudied,
+    isDetailOpen,
   });
 }
 

@@ -9,32 +9,39 @@ import { type CardHead, cardHeads } from '../parts/card-head.ts';
 import { type FilledRoom, fillEvenly, fillRoom } from '../parts/columns/fill.ts';
 import type { Frame } from '../parts/columns/frame.ts';
 import { SMALL_TYPE } from '../parts/sizes.ts';
-import type { Scene, SceneNode } from './scene.ts';
+import type { SceneNode, SchedulerScene } from './scene.ts';
 
 /** A node's card. `box` is its position in the diagram, and its other boxes are relative to that. */
 export interface Card extends Pick<FilledRoom, 'tiles' | 'headings'> {
   node: SceneNode;
   box: Box;
   head: CardHead;
-  foot: Box;
+  verdictBox: Box;
   /** The texts of the verdict. Each is empty if none of its wordings fits. */
   words: Record<'title' | 'belief' | 'reason', string>;
 }
 
-export const FOOT_LINE = 15;
+export const VERDICT_LINE_HEIGHT = 15;
 const PADDING = 4;
 const BELIEF_ICON = 17;
 /** The share of a card's body that is kept for the verdict. */
 const SHARE = { upright: 0.48, sideways: 0.52 } as const;
 
-export function cardsOf({ nodes, subject }: Scene, { boxes, form, isSideways }: Frame, measure: Measure): Card[] {
+export function cardsOf(
+  { nodes, subject }: SchedulerScene,
+  { boxes, form, isSideways }: Frame,
+  measure: Measure,
+): Card[] {
   if (nodes.length === 0) return [];
   const { w, h } = boxes[0]!;
   const heads = cardHeads(nodes, form, { w: w - (isSideways ? PADDING : 0), h }, measure);
   const { body } = heads[0]!;
-  const lines = Math.max(1, Math.min(form === 'wide' ? 2 : 4, Math.floor((body.h * SHARE.upright) / FOOT_LINE)));
-  const kept = isSideways ? Math.round(body.w * SHARE.sideways) : lines * FOOT_LINE + 2 * PADDING;
-  const box = isSideways ? { ...body, w: body.w - kept - PADDING } : { ...body, h: body.h - kept - 2 };
+  const lines = Math.max(
+    1,
+    Math.min(form === 'wide' ? 2 : 4, Math.floor((body.h * SHARE.upright) / VERDICT_LINE_HEIGHT)),
+  );
+  const verdictSize = isSideways ? Math.round(body.w * SHARE.sideways) : lines * VERDICT_LINE_HEIGHT + 2 * PADDING;
+  const box = isSideways ? { ...body, w: body.w - verdictSize - PADDING } : { ...body, h: body.h - verdictSize - 2 };
   const room = { box, rails: 0, isSideways, measure };
   const fillings = fillEvenly(nodes, (index, least) => fillRoom(nodes[index]!.tiles, [room], least, subject));
   return nodes.map((node, index): Card => {
@@ -42,25 +49,29 @@ export function cardsOf({ nodes, subject }: Scene, { boxes, form, isSideways }: 
     const card = { node, box: boxes[index]!, head: heads[index]!, tiles, headings };
     if (isSideways) {
       const y = form === 'slim' ? 0 : body.y;
-      const foot = { x: body.x + body.w - kept, y, w: kept, h: h - y - (form === 'slim' ? 0 : PADDING) };
-      return { ...card, foot, words: wordsIn(node, kept - 2 * PADDING, foot.h, measure).words };
+      const foot = { x: body.x + body.w - verdictSize, y, w: verdictSize, h: h - y - (form === 'slim' ? 0 : PADDING) };
+      return {
+        ...card,
+        verdictBox: foot,
+        words: fitVerdictTexts(node, verdictSize - 2 * PADDING, foot.h, measure).words,
+      };
     }
     // A long reason may take the room that the tasks have left.
     const free = h - Math.max(body.y, ...tiles.map((tile) => tile.box.y + tile.box.h)) - 2 - 2 * PADDING;
-    const { words, height } = wordsIn(node, w - 2 * PADDING, free, measure);
-    const footHeight = Math.max(kept, height + 2 * PADDING);
-    return { ...card, foot: { x: 0, y: h - footHeight, w, h: footHeight }, words };
+    const { words, height } = fitVerdictTexts(node, w - 2 * PADDING, free, measure);
+    const footHeight = Math.max(verdictSize, height + 2 * PADDING);
+    return { ...card, verdictBox: { x: 0, y: h - footHeight, w, h: footHeight }, words };
   });
 }
 
 /** Picks the longest wordings that fit: first the title, then the leader's belief about the node, then the reason. */
-function wordsIn(
+function fitVerdictTexts(
   { verdict, belief }: SceneNode,
   width: number,
   height: number,
   measure: Measure,
 ): { words: Card['words']; height: number } {
-  const most = Math.floor(height / FOOT_LINE);
+  const most = Math.floor(height / VERDICT_LINE_HEIGHT);
   let used = 0;
   const take = (wordings: readonly string[], weight: number, lines: number, indent = 0): string => {
     const linesOf = (text: string): number => lineCount(text, width - indent, rulerOf(measure, SMALL_TYPE, weight));
@@ -74,7 +85,7 @@ function wordsIn(
     belief: verdict?.standing === 'rejected' ? '' : take(belief?.wordings ?? [], 700, 1, BELIEF_ICON),
     reason: take(verdict?.reasons.filter((one) => !title.endsWith(one)) ?? [], 400, most),
   };
-  return { words, height: used * FOOT_LINE };
+  return { words, height: used * VERDICT_LINE_HEIGHT };
 }
 
 /** Returns the number of lines that a text wraps to, or infinity if a single word is too wide. */

@@ -6,10 +6,16 @@ import { ChevronLeft, ChevronRight, LocateFixed } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import type { Following } from './use-subject.ts';
+import type { DecisionState } from './use-subject.ts';
 
-export function DecisionArrows({ following, isRoomy }: { following: Following; isRoomy: boolean }): JSX.Element {
-  const { decisions, subject, isChosen, choose } = following;
+export function DecisionArrows({
+  following: state,
+  isRoomy: isWide,
+}: {
+  following: DecisionState;
+  isRoomy: boolean;
+}): JSX.Element {
+  const { decisions, subject, isChosen, choose } = state;
   const total = decisions.length;
   const number = subject ? decisions.indexOf(subject.decision) + 1 : 0;
   const time = timeText(subject?.decision.at ?? 0, 0);
@@ -24,7 +30,7 @@ export function DecisionArrows({ following, isRoomy }: { following: Following; i
           aria-label={t`Follow the caption`}
           onClick={() => choose(null)}
         >
-          {isRoomy ? t`Follow the caption` : undefined}
+          {isWide ? t`Follow the caption` : undefined}
         </Button>
       )}
       {subject ? (
@@ -39,7 +45,7 @@ export function DecisionArrows({ following, isRoomy }: { following: Following; i
               onClick={() => go(number - 1)}
             />
           )}
-          {isRoomy ? t`Decision ${number} of ${total}, at ${time}` : t`${number} of ${total}`}
+          {isWide ? t`Decision ${number} of ${total}, at ${time}` : t`${number} of ${total}`}
           {total > 1 && (
             <Button
               size="small"

@@ -5,7 +5,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
-import type { Criterion } from '../../../diagnosis/facts/decision-figures.ts';
+import type { Criterion } from '../../../diagnosis/facts/decision-metrics.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { NodeName, NodeTable } from './node-table.tsx';
 import { filledText, type Placement } from './placement.ts';
@@ -19,7 +19,7 @@ interface Props {
 }
 
 export function DecisionTable({ placement, nodes, nodeLink }: Props): JSX.Element {
-  const { ranked, rejected, funnel, eligible, filled, chosen, task, service, decidedBy } = placement;
+  const { ranked, rejected, rejectingFilters: funnel, eligible, filled, chosen, task, service, decidedBy } = placement;
   const titles = { failures: t`Failures`, serviceTasks: t`${service} tasks`, allTasks: t`All tasks` };
   const criteria: Criterion[] = ['serviceTasks', 'allTasks'];
   if (ranked.some(({ failures }) => failures > 0)) criteria.unshift('failures');

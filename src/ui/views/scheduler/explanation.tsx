@@ -9,22 +9,22 @@ import { dispatcherOf } from '../canvas/dispatcher-of.ts';
 import { headingText } from './placement.ts';
 import { StageList } from './stage-list.tsx';
 import { isWaiting } from './subject.ts';
-import type { Following } from './use-subject.ts';
+import type { DecisionState } from './use-subject.ts';
 
 interface Props {
   snapshot: Snapshot;
-  following: Following;
+  following: DecisionState;
 }
 
-export function Explanation({ snapshot, following, isBrief }: Props & { isBrief: boolean }): JSX.Element {
-  const { placement, subject } = following;
+export function Explanation({ snapshot, following: state, isBrief }: Props & { isBrief: boolean }): JSX.Element {
+  const { placement, subject } = state;
   return (
     <div className="flex flex-col gap-1 rounded-card bg-card px-2.5 py-1.5 text-small/4 wrap-anywhere shadow-card">
-      <Heading following={following} />
+      <Heading following={state} />
       {placement && subject ? (
-        <StageList following={following} placement={placement} subject={subject} isBrief={isBrief} />
+        <StageList following={state} placement={placement} subject={subject} isBrief={isBrief} />
       ) : (
-        <GeneralRule snapshot={snapshot} following={following} />
+        <GeneralRule snapshot={snapshot} following={state} />
       )}
     </div>
   );
@@ -42,14 +42,14 @@ export function Heading({
   return <h2 className="py-0.5 text-small/4 font-semibold">{isPast ? t`Earlier: ${heading}` : heading}</h2>;
 }
 
-export function GeneralRule({ snapshot, following }: Props): JSX.Element {
-  const isWatched = !useCapability('internals');
+export function GeneralRule({ snapshot, following: state }: Props): JSX.Element {
+  const isRealSwarm = !useCapability('internals');
   const error = snapshot.tasks.find((task) => isWaiting(task) && task.err)?.err;
-  const canCreate = !isWatched && snapshot.services.length === 0 && dispatcherOf(snapshot) !== null;
+  const canCreate = !isRealSwarm && snapshot.services.length === 0 && dispatcherOf(snapshot) !== null;
   return (
     <div className="grid gap-2 pb-1 text-t2">
-      {following.isChosen && !isWatched && <p>{t`No decision is recorded for your selection.`}</p>}
-      {ruleTexts(snapshot, isWatched).map((text) => (
+      {state.isChosen && !isRealSwarm && <p>{t`No decision is recorded for your selection.`}</p>}
+      {ruleTexts(snapshot, isRealSwarm).map((text) => (
         <p key={text}>{text}</p>
       ))}
       {error && <p className="text-danger">{t`Error: ${error}`}</p>}
@@ -58,8 +58,8 @@ export function GeneralRule({ snapshot, following }: Props): JSX.Element {
   );
 }
 
-function ruleTexts(snapshot: Snapshot, isWatched: boolean): string[] {
-  if (isWatched) return [t`A real swarm reports where its tasks run, but not how the scheduler chose those nodes.`];
+function ruleTexts(snapshot: Snapshot, isRealSwarm: boolean): string[] {
+  if (isRealSwarm) return [t`A real swarm reports where its tasks run, but not how the scheduler chose those nodes.`];
   if (snapshot.nodes.length === 0 && !hasNoRunningManager(snapshot))
     return [t`There is no swarm yet.`, t`The scheduler runs on a swarm's leader, and chooses a node for each task.`];
   if (dispatcherOf(snapshot) === null)

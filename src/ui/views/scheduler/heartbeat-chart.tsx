@@ -57,12 +57,12 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
               {row.machine} <b className="text-danger">{statusText(row, now)}</b>
             </button>
             <div className="relative flex-1">
-              {row.isOwn && !row.grace && (
+              {row.reportsToSelf && !row.grace && (
                 <span className="absolute top-1/2 -translate-y-1/2 bg-stage px-1 text-small text-t2">
                   {t`Reports to its own manager`}
                 </span>
               )}
-              {!row.isOwn && row.heartbeats.map(({ at, isLost }) => markAt(at, isLost ? 'lost' : 'sent'))}
+              {!row.reportsToSelf && row.heartbeats.map(({ at, isLost }) => markAt(at, isLost ? 'lost' : 'sent'))}
               {row.grace?.missed.map((at) => markAt(at, 'missed'))}
             </div>
           </div>

@@ -12,7 +12,7 @@ import type { Heartbeat } from '../../state/heartbeats.ts';
 import { missedHeartbeats } from '../canvas/node-problems.ts';
 
 /** In a cluster with more nodes than this, only those that miss heartbeats are shown, or else those that are Down. */
-const MOST = 7;
+const MAX_ROWS = 7;
 
 export interface HeartbeatRow {
   machine: string;
@@ -20,18 +20,18 @@ export interface HeartbeatRow {
   /** When the missed heartbeats were due, and when the node will be marked Down. Null while heartbeats arrive. */
   grace: { missed: readonly Micros[]; downAt: Micros } | null;
   /** Its agent reports to the manager on the same node, so no heartbeat crosses the network. */
-  isOwn: boolean;
+  reportsToSelf: boolean;
   isDown: boolean;
 }
 
 /** Returns one row per node, in the order of their creation. */
-export function heartbeatRows(snapshot: Snapshot, beats: readonly Heartbeat[], from: Micros): HeartbeatRow[] {
+export function heartbeatRows(snapshot: Snapshot, heartbeats: readonly Heartbeat[], from: Micros): HeartbeatRow[] {
   const { nodes, machines, now } = snapshot;
   const isAnySilent = nodes.some(({ silence }) => silence);
   const isShown = ({ silence, state }: NodeView): boolean =>
-    nodes.length <= MOST || (isAnySilent ? silence !== undefined : state === 'down');
+    nodes.length <= MAX_ROWS || (isAnySilent ? silence !== undefined : state === 'down');
   const byMachine = groupBy(
-    beats.filter(({ at }) => at >= from && at <= now),
+    heartbeats.filter(({ at }) => at >= from && at <= now),
     (beat) => beat.from,
   );
   const nodeOf = new Map(nodes.map((node) => [node.machine, node]));
@@ -48,11 +48,11 @@ export function heartbeatRows(snapshot: Snapshot, beats: readonly Heartbeat[], f
           silence && !isCountdownIdle(node, snapshot)
             ? { missed: missedHeartbeats(silence, now), downAt: silence.downAt }
             : null,
-        isOwn: machine.sessionWith === machine.name && node.state !== 'down' && !machine.troubles?.paused,
+        reportsToSelf: machine.sessionWith === machine.name && node.state !== 'down' && !machine.troubles?.paused,
         isDown: node.state === 'down',
       };
     })
-    .slice(0, MOST);
+    .slice(0, MAX_ROWS);
 }
 
 /** Returns `Down`, the countdown to it, or nothing for a healthy node. */

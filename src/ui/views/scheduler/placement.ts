@@ -8,9 +8,9 @@ import {
   type DecidingRule,
   type Decision,
   decidingRule,
-  isOwnNodeUnfit,
+  isPreassignedNodeUnfit,
   nodeCounts,
-} from '../../../diagnosis/facts/decision-figures.ts';
+} from '../../../diagnosis/facts/decision-metrics.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { filterName, rejectionText, requirementText } from '../../../diagnosis/words/reasons.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
@@ -56,7 +56,7 @@ export interface Placement {
   /** The filters that apply to the task, in the scheduler's order. */
   filters: readonly string[];
   /** The filters that ruled out at least one node, with their counts. */
-  funnel: readonly FilterResult[];
+  rejectingFilters: readonly FilterResult[];
   eligible: number;
   /** The number of nodes that earlier tasks of the same batch had filled. */
   filled: number;
@@ -86,8 +86,9 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
     event,
     service,
     serviceId: objectId(event.objects, 'service'),
-    funnel: funnelOf(event),
-    isPreassigned: event.kind === 'scheduler.unfit' ? isOwnNodeUnfit(event.data) : event.data.preassigned === true,
+    rejectingFilters: rejectingFiltersOf(event),
+    isPreassigned:
+      event.kind === 'scheduler.unfit' ? isPreassignedNodeUnfit(event.data) : event.data.preassigned === true,
     spread: requirements.flatMap((one) => (one.code === 'spread' ? one.descriptor : [])),
     eligible,
     filled,
@@ -110,7 +111,7 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
 }
 
 /** Returns the filters that ruled out nodes, in the order in which the scheduler applied them. */
-export function funnelOf({ kind, data }: Decision): FilterResult[] {
+export function rejectingFiltersOf({ kind, data }: Decision): FilterResult[] {
   const { gates = [], refused = [] } = data;
   return gates.flatMap((gate) => {
     const counted = kind === 'scheduler.decision' ? data.filters?.[gate] : undefined;

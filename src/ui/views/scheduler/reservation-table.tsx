@@ -22,10 +22,10 @@ import { useTaskStyle } from '../parts/task-style.ts';
 import { NodeName, NodeTable } from './node-table.tsx';
 
 /** A larger cluster shows its fullest nodes. */
-const MOST_ROWS = 50;
-const MOST_PENDING = 3;
+const MAX_ROWS = 50;
+const MAX_PENDING = 3;
 
-const fullest = (reservations: readonly Reservation[]): number =>
+const highestUtilisation = (reservations: readonly Reservation[]): number =>
   Math.max(...reservations.map(({ reserved, capacity }) => reserved / capacity));
 
 export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX.Element {
@@ -43,8 +43,8 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
   const smallest = rows[0]?.reservations.map((first, at) =>
     rows.map(({ reservations }) => reservations[at] ?? first).reduce((a, b) => (b.capacity < a.capacity ? b : a)),
   );
-  const count = rows.length - MOST_ROWS;
-  if (count > 0) rows.sort((a, b) => fullest(b.reservations) - fullest(a.reservations));
+  const count = rows.length - MAX_ROWS;
+  if (count > 0) rows.sort((a, b) => highestUtilisation(b.reservations) - highestUtilisation(a.reservations));
   const note = sentences(
     count > 0 && t`Nodes with less reserved are not listed: ${count}.`,
     t`The scheduler counts reservations, not what the tasks really use.`,
@@ -52,7 +52,7 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
   return (
     <div className="min-h-0 overflow-y-auto px-2 pb-2 text-small">
       <NodeTable columns={[reservedName('cpu'), reservedName('memory')]} note={note}>
-        {rows.slice(0, MOST_ROWS).map(({ name, id, reservations }) => (
+        {rows.slice(0, MAX_ROWS).map(({ name, id, reservations }) => (
           <tr key={name}>
             <NodeName name={name} />
             {reservations.map((reservation) => (
@@ -64,11 +64,11 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
           <tr>
             <th scope="row" className="text-danger">
               {t`Pending`}
-              {pending.length > MOST_PENDING && ` (${pending.length})`}
+              {pending.length > MAX_PENDING && ` (${pending.length})`}
             </th>
             {smallest?.map((scale) => (
               <td key={scale.resource} className="space-y-0.5 py-0.5">
-                {pending.slice(0, MOST_PENDING).map((task) => (
+                {pending.slice(0, MAX_PENDING).map((task) => (
                   <Share key={task.id} task={task} of={scale} />
                 ))}
               </td>

@@ -3,7 +3,7 @@
  */
 
 import { t } from '@lingui/core/macro';
-import type { AskedDrawings } from '../../../course/format/page-parts.ts';
+import type { RequestedDrawings } from '../../../course/format/page-parts.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { objectId } from '../../narration/event-subjects.ts';
@@ -18,7 +18,7 @@ import { allLooks } from '../parts/columns/service-looks.ts';
 import type { Tile } from '../parts/tile.ts';
 import type { Placement } from './placement.ts';
 import { taskOfDecision } from './subject.ts';
-import type { Following } from './use-subject.ts';
+import type { DecisionState } from './use-subject.ts';
 import { countText, type Verdict, verdictsOf } from './verdicts.ts';
 
 export interface SceneNode extends ColumnNode {
@@ -26,7 +26,7 @@ export interface SceneNode extends ColumnNode {
   verdict: Verdict | null;
 }
 
-export interface Scene extends ColumnPlan {
+export interface SchedulerScene extends ColumnPlan {
   nodes: SceneNode[];
   pending: Tile[];
   /** The task that is being placed. */
@@ -35,16 +35,17 @@ export interface Scene extends ColumnPlan {
   later: ReadonlySet<string>;
 }
 
-type Told = Pick<Following, 'subject' | 'placement' | 'decisions' | 'isChosen' | 'isPast'>;
+type SceneInput = Pick<DecisionState, 'subject' | 'placement' | 'decisions' | 'isChosen' | 'isPast'>;
 
-export function sceneOf(snapshot: Snapshot, shown: Shown, told: Told, asked: AskedDrawings): Scene {
-  const { subject, placement, isChosen, isPast } = told;
-  const { picks, isLater } = splitAt(snapshot, told);
+export function sceneOf(snapshot: Snapshot, shown: Shown, focus: SceneInput, asked: RequestedDrawings): SchedulerScene {
+  const { subject, placement, isChosen, isPast } = focus;
+  const { picks, isLater } = splitAt(snapshot, focus);
   // The scheduler counts its own picks before they are committed.
   const hostOf = ({ id, machine }: TaskView): string | null => machine ?? picks.get(id) ?? null;
   const tiles = tilesByMachine(snapshot, shown, allLooks(snapshot), { hostOf });
   const decided = subject && placement && verdictsOf(placement, subject, snapshot, isPast);
-  const verdictOn = (node: ColumnNode): Verdict | null => (decided ? decided(node.name) : presentLoad(node, snapshot));
+  const verdictOn = (node: ColumnNode): Verdict | null =>
+    decided ? decided(node.name) : currentLoadVerdict(node, snapshot);
   const plan = columnPlan(snapshot, shown.machines, asked);
   return {
     ...plan,
@@ -58,7 +59,7 @@ export function sceneOf(snapshot: Snapshot, shown: Shown, told: Told, asked: Ask
 /** Splits the tasks at the shown stage: `picks` has the nodes of those assigned by then, `isLater` the rest. */
 function splitAt(
   snapshot: Snapshot,
-  { subject, decisions }: Told,
+  { subject, decisions }: SceneInput,
 ): { picks: ReadonlyMap<string | null, string>; isLater(task: TaskView): boolean } {
   const picks = new Map<string | null, string>();
   if (!subject) return { picks, isLater: () => false };
@@ -75,7 +76,7 @@ function splitAt(
 }
 
 /** Without a decision, a node shows how many tasks the scheduler would count, and the time until it is marked Down. */
-function presentLoad({ name, notes }: ColumnNode, snapshot: Snapshot): Verdict | null {
+function currentLoadVerdict({ name, notes }: ColumnNode, snapshot: Snapshot): Verdict | null {
   const node = nodeOfMachine(snapshot, name);
   if (!node) return null;
   const counted = snapshot.tasks.filter(
@@ -90,14 +91,14 @@ function presentLoad({ name, notes }: ColumnNode, snapshot: Snapshot): Verdict |
 
 /** Reduces a large cluster to `count` nodes: the chosen one, one for each filter, and the best of the rest. */
 export function excerptOf(snapshot: Snapshot, shown: Shown, placement: Placement | null, count: number): Shown {
-  const { chosen, funnel = [], rejected = [], ranked = [] } = placement ?? {};
+  const { chosen, rejectingFilters: funnel = [], rejected = [], ranked = [] } = placement ?? {};
   const examples = funnel.map(({ filter }) => rejected.find((one) => one.filter === filter)?.node);
-  const told = placement
+  const focus = placement
     ? [chosen, ...examples, ...[...ranked, ...rejected].map(({ node }) => node)]
     : (snapshot.story?.nodes ?? []);
   const priorityOf = (name: string): number =>
-    told.includes(name)
-      ? told.indexOf(name)
-      : told.length + Number(nodeProblems(snapshot, machineNamed(snapshot, name)!).length === 0);
+    focus.includes(name)
+      ? focus.indexOf(name)
+      : focus.length + Number(nodeProblems(snapshot, machineNamed(snapshot, name)!).length === 0);
   return withNodes(shown, priorityOf, count);
 }

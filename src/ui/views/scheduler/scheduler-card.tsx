@@ -6,13 +6,21 @@ import { CountdownText } from '../parts/clocks.tsx';
 import { CardTile, Headings } from '../parts/columns/card-tile.tsx';
 import { useHighlight } from '../parts/highlight.ts';
 import { NodeCard } from '../parts/node-card.tsx';
-import { type Card, FOOT_LINE } from './cards.ts';
-import type { Scene } from './scene.ts';
+import { type Card, VERDICT_LINE_HEIGHT } from './cards.ts';
+import type { SchedulerScene } from './scene.ts';
 
 const CORNER = { x: 0, y: 0 };
 
-export function SchedulerCard({ card, scene, canKill }: { card: Card; scene: Scene; canKill: boolean }): JSX.Element {
-  const { node, box, head, tiles, headings, foot, words } = card;
+export function SchedulerCard({
+  card,
+  scene,
+  canKill,
+}: {
+  card: Card;
+  scene: SchedulerScene;
+  canKill: boolean;
+}): JSX.Element {
+  const { node, box, head, tiles, headings, verdictBox: foot, words } = card;
   const { name, verdict, belief } = node;
   const isSilent = verdict?.standing === 'silent';
   const hint = isSilent
@@ -38,7 +46,11 @@ export function SchedulerCard({ card, scene, canKill }: { card: Card; scene: Sce
         </div>
       ))}
       {verdict && (
-        <div data-hint={hint} className="sched-verdict" style={{ ...boxStyle(foot), lineHeight: `${FOOT_LINE}px` }}>
+        <div
+          data-hint={hint}
+          className="sched-verdict"
+          style={{ ...boxStyle(foot), lineHeight: `${VERDICT_LINE_HEIGHT}px` }}
+        >
           <b>{isSilent ? <CountdownText node={name} countdown="down" text={words.title} /> : words.title}</b>{' '}
           {words.belief && (
             <b data-belief={name} data-hint={belief?.hint}>

@@ -21,25 +21,25 @@ import { DecisionArrows } from './decision-arrows.tsx';
 import { DecisionTable } from './decision-table.tsx';
 import { Explanation, GeneralRule, Heading } from './explanation.tsx';
 import { History } from './history.tsx';
-import { Picture } from './picture.tsx';
 import { type Placement, rankText } from './placement.ts';
+import { SchedulerDiagram } from './scheduler-diagram.tsx';
 import { ServicePicker } from './service-picker.tsx';
-import { usePacedSnapshot } from './use-paced-snapshot.ts';
 import { useSubject } from './use-subject.ts';
+import { useThrottledSnapshot } from './use-throttled-snapshot.ts';
 
 /** In a narrower stage, the two parts of the details stand one below the other. */
-const TWO_COLUMNS = 880;
+const TWO_COLUMNS_WIDTH = 880;
 /** In a narrower stage, the controls have shorter labels. */
-const ROOMY_FROM = 1150;
+const FULL_LABELS_WIDTH = 1150;
 /** The controls' distance from the right edge. It grows while the Tools button shows a broken invariant there. */
 const CORNER = { usual: 14, besideTools: 44 } as const;
 
 export default function SchedulerView(): JSX.Element | null {
-  const snapshot = usePacedSnapshot();
-  return snapshot && <Scheduling snapshot={snapshot} />;
+  const snapshot = useThrottledSnapshot();
+  return snapshot && <LoadedView snapshot={snapshot} />;
 }
 
-function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
+function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const filter = useFilter(({ text }) => text);
   const shown = filterSnapshot(snapshot, filter);
   const { services, machines } = shown;
@@ -47,22 +47,22 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const [root, stage] = useStage(machines.length);
   const [controls, controlsSize] = useElementSize<HTMLDivElement>();
   const isPhone = useIsPhone();
-  const following = useSubject(snapshot);
-  const { placement, choose } = following;
+  const state = useSubject(snapshot);
+  const { placement, choose } = state;
   const [failing] = useFailingServices();
   const [hasDetails, setHasDetails, isHistoryAlone] = useDetails();
   const withId = (wanted?: string | null) => services.find(({ id }) => id === wanted);
   const service = hasDetails
-    ? (withId(following.serviceId) ?? withId(placement?.serviceId) ?? withId(failing) ?? services[0])
+    ? (withId(state.serviceId) ?? withId(placement?.serviceId) ?? withId(failing) ?? services[0])
     : withId(placement?.serviceId);
   // The page leaves a partition to this view, whose details have no picture of it.
   const stripHeight = useCutStripHeight();
-  const isWide = stage.width >= TWO_COLUMNS;
+  const isWide = stage.width >= TWO_COLUMNS_WIDTH;
   const isCompact = isWide && isCompactView(stage);
   const right = snapshot.checks?.some(({ state }) => state === 'broken') ? CORNER.besideTools : CORNER.usual;
   const corner = isPhone ? 0 : controlsSize.width + right;
   const explanation = (
-    <Explanation snapshot={snapshot} following={following} isBrief={!stage.isStacked && stage.height < 280} />
+    <Explanation snapshot={snapshot} following={state} isBrief={!stage.isStacked && stage.height < 280} />
   );
   return (
     <section
@@ -81,7 +81,7 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         {snapshot.services.length > 0 && (
           <ServicePicker services={services} shown={service} onChoose={(id) => choose(`service:${id}`)} />
         )}
-        {!isHistoryAlone && <DecisionArrows following={following} isRoomy={stage.width >= ROOMY_FROM} />}
+        {!isHistoryAlone && <DecisionArrows following={state} isRoomy={stage.width >= FULL_LABELS_WIDTH} />}
         <Button
           variant="quiet"
           size="small"
@@ -96,7 +96,7 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
             className="flex min-h-6 flex-none flex-wrap items-center gap-x-3 pl-5 wrap-anywhere"
             style={{ paddingRight: corner }}
           >
-            {!isHistoryAlone && <Heading following={following} />}
+            {!isHistoryAlone && <Heading following={state} />}
             <p className="text-small text-t2 first-letter:uppercase">{service?.updateStatus?.message}</p>
           </div>
           <div className={`min-h-0 flex-1 ${isWide ? 'flex' : 'overflow-y-auto'}`}>
@@ -109,7 +109,7 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
                 {placement ? (
                   <DecisionDetails placement={placement} nodes={nodes} />
                 ) : (
-                  <GeneralRule snapshot={snapshot} following={following} />
+                  <GeneralRule snapshot={snapshot} following={state} />
                 )}
                 <p className="pt-1 text-t2 in-data-compact:hidden">{t`This view shows what the managers believe. A task listed as Running may already have stopped.`}</p>
               </div>
@@ -143,7 +143,7 @@ function Scheduling({ snapshot }: { snapshot: Snapshot }): JSX.Element {
           )}
           <div className="relative min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
             {stage.width > 0 && (
-              <Picture snapshot={snapshot} shown={shown} following={following} stage={stage} corner={corner} />
+              <SchedulerDiagram snapshot={snapshot} shown={shown} state={state} stage={stage} controlsWidth={corner} />
             )}
             {stage.isStacked && <div className="p-2 pt-0.5">{explanation}</div>}
             <ScrollCue />

@@ -16,7 +16,7 @@ import { hasEnded } from '../canvas/task-states.ts';
 export type Phase = 'planned' | 'working' | 'running' | 'stopping';
 
 /** A part of a bar. `to` is null while it continues. */
-export interface Stretch {
+export interface Segment {
   phase: Phase;
   state: TaskStateName;
   from: Micros;
@@ -29,11 +29,11 @@ export interface Bar {
   machine: string | null;
   /** No change of the service's image and no forced update lies between its spec and the current one. */
   isNew: boolean;
-  stretches: Stretch[];
+  segments: Segment[];
   /** How it ended. */
   end: { state: TaskStateName; at: Micros } | null;
   /** Why the orchestrator created it. */
-  why: string;
+  creationReason: string;
   /** It overlaps an earlier task in time, so it is drawn in the lower half of the row. */
   overlapsPrevious: boolean;
 }
@@ -48,7 +48,7 @@ export interface Lane {
 }
 
 /** A change to the service, marked on the time axis. */
-export interface Mark {
+export interface AxisMark {
   at: Micros;
   text: string;
   event: number;
@@ -56,7 +56,7 @@ export interface Mark {
 
 export interface SlotLanes {
   lanes: Lane[];
-  marks: Mark[];
+  marks: AxisMark[];
 }
 
 const planned: readonly TaskStateName[] = ['new', 'allocated', 'pending', 'assigned'];
@@ -71,7 +71,7 @@ interface History {
   createdAt: Micros;
   changes: { state: TaskStateName; at: Micros }[];
   /** `changes` holds only the snapshot's latest state, because no event for the task has been seen yet. */
-  isFromRow: boolean;
+  isFromSnapshot: boolean;
   wantedDownAt: Micros | null;
   goneAt: Micros | null;
 }
@@ -111,9 +111,9 @@ export function slotLanes(
   const isWanted = ({ slot }: { slot: number }): boolean => slots?.has(slot) ?? true;
   const histories = new Map<string, History>();
   for (const task of snapshot.tasks)
-    if (task.serviceId === service.id && isWanted(task)) histories.set(task.id, ofRow(task));
+    if (task.serviceId === service.id && isWanted(task)) histories.set(task.id, historyFromSnapshot(task));
   const ref = `service:${service.id}`;
-  const marks: Mark[] = [];
+  const marks: AxisMark[] = [];
   const versions = new Versions();
   for (const event of events) {
     if (!event.objects.some((object) => object === ref)) continue;
@@ -166,9 +166,19 @@ class Versions {
 
 const compareKeys = new Intl.Collator('en', { numeric: true }).compare;
 
-function ofRow({ id, slot, machine, createdAt, state, since }: TaskView): History {
+function historyFromSnapshot({ id, slot, machine, createdAt, state, since }: TaskView): History {
   const changes = state === 'new' ? [] : [{ state, at: since }];
-  return { task: id, slot, machine, why: '', createdAt, changes, isFromRow: true, wantedDownAt: null, goneAt: null };
+  return {
+    task: id,
+    slot,
+    machine,
+    why: '',
+    createdAt,
+    changes,
+    isFromSnapshot: true,
+    wantedDownAt: null,
+    goneAt: null,
+  };
 }
 
 function applyEvent(histories: Map<string, History>, event: TraceEvent): void {
@@ -185,7 +195,7 @@ function applyEvent(histories: Map<string, History>, event: TraceEvent): void {
       why: reasonCode ? taskReasonText(reasonCode) : '',
       createdAt: at,
       changes: [],
-      isFromRow: false,
+      isFromSnapshot: false,
       wantedDownAt: null,
       goneAt: null,
     });
@@ -194,9 +204,9 @@ function applyEvent(histories: Map<string, History>, event: TraceEvent): void {
   if (!known) return;
   if (event.kind === 'task.state') {
     const { state, from, since = known.createdAt, hostname } = event.data;
-    if (known.isFromRow) {
+    if (known.isFromSnapshot) {
       // The trace starts after the task was created.
-      known.isFromRow = false;
+      known.isFromSnapshot = false;
       known.changes = from === undefined || from === 'new' ? [] : [{ state: from, at: since }];
     }
     known.changes.push({ state, at });
@@ -215,14 +225,14 @@ function endOf({ changes, goneAt }: History): Bar['end'] {
 
 function barOf(history: History, end: Bar['end'], isNew: boolean, before: readonly Bar[]): Bar {
   const { task, machine, why, createdAt, wantedDownAt } = history;
-  const stretches: Stretch[] = [];
+  const segments: Segment[] = [];
   const add = (state: TaskStateName, from: Micros, to: Micros | null): void => {
     const phase = phaseOf(state);
     const cut = wantedDownAt !== null && (to === null || wantedDownAt < to) ? wantedDownAt : null;
-    if (cut === null) stretches.push({ phase, state, from, to });
+    if (cut === null) segments.push({ phase, state, from, to });
     else {
-      if (cut > from) stretches.push({ phase, state, from, to: cut });
-      stretches.push({ phase: 'stopping', state, from: Math.max(cut, from), to });
+      if (cut > from) segments.push({ phase, state, from, to: cut });
+      segments.push({ phase: 'stopping', state, from: Math.max(cut, from), to });
     }
   };
   const steps = [{ state: 'new' as const, at: createdAt }, ...history.changes];
@@ -236,7 +246,7 @@ function barOf(history: History, end: Bar['end'], isNew: boolean, before: readon
       ...before.filter((bar) => bar.overlapsPrevious === isLower).map((bar) => bar.end?.at ?? Infinity),
     );
   const overlapsPrevious = freeAt(true) < freeAt(false);
-  return { task, machine, isNew, stretches, end, why, overlapsPrevious };
+  return { task, machine, isNew, segments, end, creationReason: why, overlapsPrevious };
 }
 
 function phaseOf(state: TaskStateName): Phase {
@@ -248,7 +258,7 @@ function phaseOf(state: TaskStateName): Phase {
 function isChanging({ bars }: Lane): boolean {
   const open = bars.filter(({ end }) => end === null);
   if (open.length > 1) return true;
-  const phase = open[0]?.stretches.at(-1)?.phase;
+  const phase = open[0]?.segments.at(-1)?.phase;
   return phase !== undefined && phase !== 'running';
 }
 

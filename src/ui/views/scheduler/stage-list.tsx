@@ -5,13 +5,13 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { assignText, filterText, type Placement, pendingText, rankText } from './placement.ts';
 import { STAGES, type Stage, type Subject } from './subject.ts';
-import type { Following } from './use-subject.ts';
+import type { DecisionState } from './use-subject.ts';
 
 const ROW =
   'flex min-h-6 w-full gap-1.5 rounded-control py-1 pr-1 text-left hover:bg-raise aria-[current]:bg-accent-soft phone:min-h-11 phone:items-center';
 
 interface Props {
-  following: Following;
+  following: DecisionState;
   placement: Placement;
   subject: Subject;
   /** Only the current stage has its sentence. */
@@ -24,10 +24,10 @@ export function StageList({
   subject,
   isBrief,
 }: Props): JSX.Element {
-  const { funnel, event, isPreassigned } = placement;
+  const { rejectingFilters: funnel, event, isPreassigned } = placement;
   const { stage, filtersApplied = funnel.length } = subject;
   const isFiltering = stage === 'filter' && filtersApplied < funnel.length;
-  const words: Record<Stage, [title: string, text: string]> = {
+  const texts: Record<Stage, [title: string, text: string]> = {
     pending: [t`Pending`, pendingText(placement, replacedOn, isOver && !isPending)],
     filter: [
       t`Filter`,
@@ -36,7 +36,7 @@ export function StageList({
     rank: [t`Rank`, rankText(placement)],
     assign: [t`Assign`, assignText(placement, isPending, isOver)],
   };
-  const isTold = (one: Stage): boolean => (isBrief ? one === stage : STAGES.indexOf(one) <= STAGES.indexOf(stage));
+  const hasText = (one: Stage): boolean => (isBrief ? one === stage : STAGES.indexOf(one) <= STAGES.indexOf(stage));
   return (
     <ol className="-mx-1">
       {STAGES.map((one, index) => (
@@ -49,12 +49,12 @@ export function StageList({
           >
             <b className="text-accent">{index + 1}</b>{' '}
             <span>
-              <b>{words[one][0]}</b>{' '}
-              <span className={isBrief ? 'text-t2' : 'block text-t2'}>{isTold(one) && words[one][1]}</span>
+              <b>{texts[one][0]}</b>{' '}
+              <span className={isBrief ? 'text-t2' : 'block text-t2'}>{hasText(one) && texts[one][1]}</span>
             </span>
           </button>
           {one === 'filter' &&
-            isTold(one) &&
+            hasText(one) &&
             funnel.map(({ filter, rejected }, at) => (
               <button
                 key={filter}

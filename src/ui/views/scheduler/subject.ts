@@ -5,7 +5,7 @@
  */
 
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
-import { type Decision, nodeCounts } from '../../../diagnosis/facts/decision-figures.ts';
+import { type Decision, nodeCounts } from '../../../diagnosis/facts/decision-metrics.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { TURN_STAGES } from '../../../protocol/highlight.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
@@ -16,7 +16,7 @@ import { machineNamed, nodeOfMachine, taskName, taskWithId } from '../../state/r
 import { dispatcherOf } from '../canvas/dispatcher-of.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
 import { isWantedDown } from '../canvas/task-states.ts';
-import { funnelOf } from './placement.ts';
+import { rejectingFiltersOf } from './placement.ts';
 
 export const STAGES = ['pending', ...TURN_STAGES] as const;
 export type Stage = (typeof STAGES)[number];
@@ -46,14 +46,14 @@ export const taskOfDecision = (snapshot: Snapshot, { objects }: Decision): TaskV
   taskWithId(snapshot, objectId(objects, 'task'));
 
 /** Returns the decision that is playing in slow motion, at the stage that it has reached. */
-export function turnAt({ highlights, now }: Snapshot, decisions: readonly Decision[]): Subject | null {
+export function playingDecision({ highlights, now }: Snapshot, decisions: readonly Decision[]): Subject | null {
   const turn = highlights?.find(({ topic }) => topic === 'decision');
   const decision = turn && decisions.findLast(({ id }) => id === turn.id);
   if (!decision) return null;
   const progress = ((now - turn.from) / (turn.until - turn.from)) * TURN_STAGES.length;
   const stage = TURN_STAGES[Math.floor(progress)] ?? 'assign';
   if (stage !== 'filter') return { decision, stage };
-  return { decision, stage, filtersApplied: 1 + Math.floor((progress % 1) * funnelOf(decision).length) };
+  return { decision, stage, filtersApplied: 1 + Math.floor((progress % 1) * rejectingFiltersOf(decision).length) };
 }
 
 /**
@@ -92,11 +92,13 @@ export function currentDecision(
       : undefined;
   const decision = (named && lastOf(new Set([named.id]))) ?? lastOf(stuck) ?? latest;
   const isMoving = snapshot.story && snapshot.story.phase.is !== 'recap';
-  return isOutdated(decision, snapshot, events) || (!isMoving && isOutgrown(decision, snapshot)) ? null : decision;
+  return isOutdated(decision, snapshot, events) || (!isMoving && hasClusterGrownSince(decision, snapshot))
+    ? null
+    : decision;
 }
 
 /** Returns true if nodes have joined since, or if a large batch went on beyond its traced decisions. */
-function isOutgrown(decision: Decision, { nodes, tasks }: Snapshot): boolean {
+function hasClusterGrownSince(decision: Decision, { nodes, tasks }: Snapshot): boolean {
   if (decision.kind === 'scheduler.unfit' || !decision.data.ranking) return false;
   const { node, ranking, candidates } = decision.data;
   const serviceId = objectId(decision.objects, 'service');
@@ -127,9 +129,9 @@ export function isOutdated(decision: Decision, snapshot: Snapshot, events: reado
   if (refused.some(([host, filter]) => filter === 'ready' && isAvailable(host) && !ranked.includes(host))) return true;
   const later = eventsAfter(events, decision.id);
   // The old tasks of an update stop after the decision, and its story accounts for that.
-  const isTold = snapshot.story && decision.id > firstTriggerOf(snapshot.story);
+  const isPartOfStory = snapshot.story && decision.id > firstTriggerOf(snapshot.story);
   if (
-    !isTold &&
+    !isPartOfStory &&
     later.some((event) => event.kind === 'task.desired' && (event.data.to === 'shutdown' || event.data.to === 'remove'))
   )
     return true;

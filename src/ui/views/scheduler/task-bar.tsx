@@ -10,13 +10,13 @@ import { TASK_SURFACE } from '../canvas/hue-style.ts';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import type { TaskLook } from '../canvas/task-condition.ts';
 import { useTaskStyle } from '../parts/task-style.ts';
-import type { Bar, Lane, Phase, Stretch } from './slot-lanes.ts';
+import type { Bar, Lane, Phase, Segment } from './slot-lanes.ts';
 import { Legend, textWidth } from './time-chart.tsx';
 import type { TimeWindow } from './time-window.ts';
 
 /** Returns the task's state as `docker service ps` spells it, with its node. */
-export function barSummary({ end, stretches, machine }: Bar): string {
-  const state = taskStateText(end?.state ?? stretches.at(-1)?.state ?? 'new');
+export function barSummary({ end, segments, machine }: Bar): string {
+  const state = taskStateText(end?.state ?? segments.at(-1)?.state ?? 'new');
   return machine ? t`${state} on ${machine}` : state;
 }
 
@@ -35,12 +35,12 @@ const PHASE_MARKS: Partial<Record<Phase, string>> = {
 /** Paints a phase like a task's square. Starting and stopping get marks, as a bar may have no space for text. */
 function PhaseBox(props: { phase: Phase; hueIndex: number; outdated?: boolean } & ComponentProps<'div'>): JSX.Element {
   const { phase, hueIndex, outdated, className, style, ...rest } = props;
-  const paint = useTaskStyle({ look: LOOKS[phase], hueIndex, outdated }, 'square');
+  const colours = useTaskStyle({ look: LOOKS[phase], hueIndex, outdated }, 'square');
   return (
     <div
       {...rest}
       className={`${TASK_SURFACE} rounded-xs! ${PHASE_MARKS[phase] ?? ''} ${className}`}
-      style={{ ...style, ...paint }}
+      style={{ ...style, ...colours }}
     />
   );
 }
@@ -57,15 +57,15 @@ function EndMark({ state, className = '' }: { state: TaskStateName; className?: 
 }
 
 /** Joins neighbouring segments of one phase. The result has the later state, unless that was the shorter one. */
-function mergePhases(stretches: readonly Stretch[]): Stretch[] {
-  const merged: Stretch[] = [];
-  for (const stretch of stretches) {
-    const previous = merged.at(-1)?.phase === stretch.phase ? merged.pop() : undefined;
-    const isShortEnd = previous && stretch.to !== null && stretch.to - stretch.from < stretch.from - previous.from;
+function mergePhases(segments: readonly Segment[]): Segment[] {
+  const merged: Segment[] = [];
+  for (const segment of segments) {
+    const previous = merged.at(-1)?.phase === segment.phase ? merged.pop() : undefined;
+    const isShortEnd = previous && segment.to !== null && segment.to - segment.from < segment.from - previous.from;
     merged.push({
-      ...stretch,
-      state: isShortEnd ? previous.state : stretch.state,
-      from: previous?.from ?? stretch.from,
+      ...segment,
+      state: isShortEnd ? previous.state : segment.state,
+      from: previous?.from ?? segment.from,
     });
   }
   return merged;
@@ -75,7 +75,7 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; hueIn
   const { bar, lane, window, hueIndex } = props;
   const { x, now } = window;
   const emphasis = useEmphasis(`task:${bar.task}`);
-  const left = x(bar.stretches[0]?.from ?? bar.end?.at ?? now);
+  const left = x(bar.segments[0]?.from ?? bar.end?.at ?? now);
   const isShared = lane.bars.some(({ overlapsPrevious }) => overlapsPrevious);
   const position = !isShared ? 'inset-y-[18%]' : bar.overlapsPrevious ? 'top-1/2 bottom-px' : 'top-px bottom-1/2';
   const image = useCluster(({ snapshot }) => taskWithId(snapshot, bar.task)?.image);
@@ -84,11 +84,11 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; hueIn
   return (
     <div
       {...objectProps(`task:${bar.task}`)}
-      data-hint={bar.why ? `${summary}. ${bar.why}` : summary}
+      data-hint={bar.creationReason ? `${summary}. ${bar.creationReason}` : summary}
       className={`absolute cursor-pointer outline-t1 ${position} ${emphasis === 'selected' ? 'outline-2' : emphasis ? 'outline-1' : ''}`}
       style={{ left, width: Math.max(2, x(bar.end?.at ?? now) - left) }}
     >
-      {mergePhases(bar.stretches)
+      {mergePhases(bar.segments)
         .filter(({ to }) => to === null || to > window.from)
         .map(({ phase, state, from, to }) => {
           const width = Math.max(2, x(to ?? now) - x(from));
@@ -103,7 +103,7 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; hueIn
               outdated={!bar.isNew}
               data-hint={
                 phase === 'planned' || phase === 'working'
-                  ? [taskStateText(state), bar.why].filter(Boolean).join('. ')
+                  ? [taskStateText(state), bar.creationReason].filter(Boolean).join('. ')
                   : undefined
               }
               className="absolute inset-y-0 flex items-center text-small/3 whitespace-nowrap"

@@ -41,10 +41,10 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
   const labelWidth = Math.min(width * (isCompact ? 0.45 : 0.4), nameWidth + (isCompact ? 36 : 0));
   const tasks = useCluster((state) => state.snapshot?.tasks);
   // The tasks that a lesson's step discusses must not scroll away while it is read.
-  const isKept = useDrawings(({ slot }) => slot !== undefined);
-  const own = isKept ? (tasks ?? []).filter(({ serviceId }) => serviceId === service.id) : [];
-  own.sort((a, b) => b.createdAt - a.createdAt);
-  const window = useTimeWindow(width - labelWidth - RIGHT_MARGIN, own[0]?.createdAt);
+  const isPinned = useDrawings(({ slot }) => slot !== undefined);
+  const pinnedTasks = isPinned ? (tasks ?? []).filter(({ serviceId }) => serviceId === service.id) : [];
+  pinnedTasks.sort((a, b) => b.createdAt - a.createdAt);
+  const window = useTimeWindow(width - labelWidth - RIGHT_MARGIN, pinnedTasks[0]?.createdAt);
   const version = useCluster((state) => `${historyKey(state)} ${state.time.newest} ${state.events.dropped}`);
   const from = Math.floor(window.from / 1e6) * 1e6;
   const first = useMemo(() => firstSlots(tasks ?? [], service, nodes, MAX_LANES), [tasks, service, nodes]);
@@ -54,13 +54,13 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
     const { isUncommitted } = namesOf(state.snapshot, state.events.list);
     return slotLanes({ tasks: tasks ?? [] }, service, eventsShown(state), from, first?.slots, isUncommitted);
   }, [tasks, service, from, version, first]);
-  const failed = own.find(({ err, since }) => err && since >= from);
+  const failed = pinnedTasks.find(({ err, since }) => err && since >= from);
   const matching = lanes.filter(({ bars }) => !nodes || bars.some(({ machine }) => !machine || nodes.has(machine)));
   const shown = matching.slice(0, MAX_LANES);
   const hidden = (first?.total ?? matching.length) - shown.length;
   const rowHeight = Math.max(
     isCompact ? ONE_LINE_ROW : TWO_LINE_ROW,
-    Math.min(isKept ? 96 : 56, Math.floor((height - FRAME_HEIGHT) / Math.max(1, shown.length))),
+    Math.min(isPinned ? 96 : 56, Math.floor((height - FRAME_HEIGHT) / Math.max(1, shown.length))),
   );
   return (
     <>
@@ -75,7 +75,7 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
             </div>
           </div>
         ))}
-        {isKept && <EarlyCalls service={service.id} window={window} labelWidth={labelWidth} />}
+        {isPinned && <EarlyCalls service={service.id} window={window} labelWidth={labelWidth} />}
         {shown.length === 0 && <p className="relative bg-stage px-4 py-2 text-t2">{t`No tasks to show.`}</p>}
         {hidden > 0 && (
           <p className="relative bg-stage px-4 py-2 text-small text-t2">

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { timeText } from '../../narration/time-text.ts';
 import { around, placeLabels, within } from '../canvas/labels/place-labels.ts';
-import type { Mark } from './slot-lanes.ts';
+import type { AxisMark } from './slot-lanes.ts';
 import { axisStep } from './time-axis.ts';
 import type { TimeWindow } from './time-window.ts';
 
@@ -12,7 +12,7 @@ interface Props {
   window: TimeWindow;
   /** Width of the row labels, left of the plot. */
   labelWidth: number;
-  marks?: readonly Mark[];
+  marks?: readonly AxisMark[];
   children: ReactNode;
 }
 
@@ -86,7 +86,7 @@ const LABEL_GAP = 8;
 const OVERHANG = 40;
 
 /** The newest mark chooses first. A label must touch its line; without room, a mark keeps only its line and tooltip. */
-function markLabels(marks: readonly Mark[], { x }: TimeWindow): (Mark & { left: number })[] {
+function markLabels(marks: readonly AxisMark[], { x }: TimeWindow): (AxisMark & { left: number })[] {
   const row = { x: -OVERHANG, y: 0, w: OVERHANG + (x.range()[1] ?? 0) + LABEL_GAP, h: 1 };
   const labels = marks.map(({ at, text }, priority) => {
     const best = within({ ...row, x: x(at), w: textWidth(text) + LABEL_GAP }, row);

@@ -13,14 +13,14 @@ export interface TimeWindow {
   x: ScaleLinear<number, number>;
 }
 
-const SHORTEST: Micros = 12e6;
-const USUAL: Micros = 60e6;
+const MIN_SPAN: Micros = 12e6;
+const DEFAULT_SPAN: Micros = 60e6;
 
 /** Returns a window that ends now. It widens at high speed, and to show the time `kept` and what led up to it. */
 export function useTimeWindow(width: number, kept: Micros = Infinity): TimeWindow {
   const [now, setNow] = useState(virtualNow);
   useEffect(() => onTick(() => setNow(virtualNow())), []);
   const speed = useCluster((state) => Math.max(1, state.time.speed));
-  const from = Math.max(0, Math.min(now - USUAL * speed ** 0.7, kept - USUAL / 2));
-  return { from, now, x: scaleLinear([from, Math.max(now, SHORTEST)], [0, width]).clamp(true) };
+  const from = Math.max(0, Math.min(now - DEFAULT_SPAN * speed ** 0.7, kept - DEFAULT_SPAN / 2));
+  return { from, now, x: scaleLinear([from, Math.max(now, MIN_SPAN)], [0, width]).clamp(true) };
 }

@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { useEffect, useMemo, useState } from 'react';
-import type { Decision } from '../../../diagnosis/facts/decision-figures.ts';
+import type { Decision } from '../../../diagnosis/facts/decision-metrics.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { objectId } from '../../narration/event-subjects.ts';
@@ -21,14 +21,14 @@ import {
   isDrawable,
   isOutdated,
   isWaiting,
+  playingDecision,
   reachableDecisions,
   type Stage,
   type Subject,
   taskOfDecision,
-  turnAt,
 } from './subject.ts';
 
-export interface Following {
+export interface DecisionState {
   /** The decisions that the arrows step through. */
   decisions: readonly Decision[];
   subject: Subject | null;
@@ -51,11 +51,11 @@ export interface Following {
 interface Choice extends Omit<Subject, 'decision'> {
   ref: ObjectRef;
   /** The view's state and the number of events when the choice was made. It expires when either moves on. */
-  moment: string;
-  after: number;
+  stateKey: string;
+  eventCount: number;
 }
 
-export function useSubject(snapshot: Snapshot): Following {
+export function useSubject(snapshot: Snapshot): DecisionState {
   const history = useCluster(historyKey);
   const version = useCluster((state) => state.eventsVersion);
   const selection = useCluster((state) => state.selection);
@@ -68,16 +68,16 @@ export function useSubject(snapshot: Snapshot): Following {
     const decisions = hasInternals ? shown.filter(isDecision) : [];
     return [shown, decisions, decisions.filter(isDrawable)] as const;
   }, [history, version, eventCount, hasInternals]);
-  const own = asked ? traced.filter(({ objects }) => objects.includes(`service:${asked}`)) : traced;
-  const turn = turnAt(snapshot, own);
-  const current = turn?.decision ?? currentDecision(snapshot, events, own);
+  const relevant = asked ? traced.filter(({ objects }) => objects.includes(`service:${asked}`)) : traced;
+  const playing = playingDecision(snapshot, relevant);
+  const current = playing?.decision ?? currentDecision(snapshot, events, relevant);
 
-  const moment = `${history} ${turn?.decision.id} ${turn?.stage} ${followed?.ref.sentAt}`;
+  const stateKey = `${history} ${playing?.decision.id} ${playing?.stage} ${followed?.ref.sentAt}`;
   const [choice, setChoice] = useState<Choice | null>(null);
-  if (choice && (choice.moment !== moment || (story?.trigger ?? 0) > choice.after)) setChoice(null);
+  if (choice && (choice.stateKey !== stateKey || (story?.trigger ?? 0) > choice.eventCount)) setChoice(null);
   const [serviceId, setServiceId] = useState(asked);
   const choose = (ref: ObjectRef | null, stage: Stage = 'assign', filtersApplied?: number): void => {
-    setChoice(ref && { ref, stage, filtersApplied, moment, after: eventCount });
+    setChoice(ref && { ref, stage, filtersApplied, stateKey, eventCount });
     setServiceId(ref && serviceOf(ref, snapshot, all));
   };
   useEffect(() => {
@@ -91,12 +91,12 @@ export function useSubject(snapshot: Snapshot): Following {
     if (selection && !isLeftOver && serviceOf(selection, snapshot, all)) choose(selection);
   }, [selection]);
 
-  const isMeant = ({ id, objects }: Decision): boolean =>
+  const matchesChoice = ({ id, objects }: Decision): boolean =>
     choice !== null && (choice.ref === `event:${id}` || objects.includes(choice.ref));
-  const chosen = choice && (traced.findLast(isMeant) ?? all.findLast(isMeant));
+  const chosen = choice && (traced.findLast(matchesChoice) ?? all.findLast(matchesChoice));
   const byChoice =
     choice && chosen ? { decision: chosen, stage: choice.stage, filtersApplied: choice.filtersApplied } : null;
-  const byDefault: Subject | null = turn ?? (current && { decision: current, stage: 'assign' });
+  const byDefault: Subject | null = playing ?? (current && { decision: current, stage: 'assign' });
   const subject: Subject | null = choice ? byChoice : byDefault;
   const isChosen = choice !== null && chosen !== current;
   const decision = subject?.decision;
@@ -110,7 +110,7 @@ export function useSubject(snapshot: Snapshot): Following {
     replacedOn: decision ? replacedHost(decision, events, snapshot) : null,
     isChosen,
     isPast: Boolean(isChosen && chosen && (chosen.at !== current?.at || isOutdated(chosen, snapshot, events))),
-    isOver: subject?.stage === 'assign' && decision !== turn?.decision,
+    isOver: subject?.stage === 'assign' && decision !== playing?.decision,
     serviceId,
     choose,
   };

@@ -28,7 +28,7 @@ export function verdictsOf(
   snapshot: Snapshot,
   isPast: boolean,
 ): (host: string) => Verdict | null {
-  const { ranked, rejected, funnel, chosen, eligible, filled, isPreassigned } = placement;
+  const { ranked, rejected, rejectingFilters: funnel, chosen, eligible, filled, isPreassigned } = placement;
   const { stage, filtersApplied = funnel.length } = subject;
   const applied = funnel.slice(0, filtersApplied).map(({ filter }) => filter);
   const traced = new Set([...ranked, ...rejected].map(({ node }) => node));
@@ -56,13 +56,16 @@ export function verdictsOf(
     }
     if (isPreassigned) return { standing: 'chosen', titles: [t`Its own node`, t`Chosen`], reasons: [] };
     const group = groupOf(node, placement);
-    if (!rank) return { ...unranked(host, placement), reasons: group };
-    const figures = figuresOf(rank, placement, isPast || stage === 'assign');
-    return { ...compared(rank, placement), reasons: [...group.map((label) => `${label}: ${figures[0]}`), ...figures] };
+    if (!rank) return { ...unrankedVerdict(host, placement), reasons: group };
+    const figures = countWordings(rank, placement, isPast || stage === 'assign');
+    return {
+      ...rankedVerdict(rank, placement),
+      reasons: [...group.map((label) => `${label}: ${figures[0]}`), ...figures],
+    };
   };
 }
 
-function unranked(host: string, { chosen, filled, ranked, decidedBy }: Placement): Omit<Verdict, 'reasons'> {
+function unrankedVerdict(host: string, { chosen, filled, ranked, decidedBy }: Placement): Omit<Verdict, 'reasons'> {
   if (host === chosen) return { standing: 'chosen', titles: [t`Chosen`] };
   if (ranked.length >= TRACED_NODES) return { standing: 'outranked', titles: [t`Ranked lower`, t`Not chosen`] };
   if (filled > 0) return { standing: 'rejected', titles: [t`Filled by this batch`, t`No room left`] };
@@ -70,7 +73,7 @@ function unranked(host: string, { chosen, filled, ranked, decidedBy }: Placement
 }
 
 /** Compares as SwarmKit's `nodeLess` does: recent failures, then the service's tasks, then all tasks. */
-function compared(rank: RankedNode, { ranked, chosen, decidedBy, service }: Placement): Omit<Verdict, 'reasons'> {
+function rankedVerdict(rank: RankedNode, { ranked, chosen, decidedBy, service }: Placement): Omit<Verdict, 'reasons'> {
   const { node, failures, serviceTasks, allTasks } = rank;
   if (node === chosen) {
     const titles = {
@@ -98,7 +101,7 @@ function compared(rank: RankedNode, { ranked, chosen, decidedBy, service }: Plac
 }
 
 /** Words a node's task counts. After the assignment they are in the past tense, as the card may show more tasks. */
-function figuresOf(
+function countWordings(
   { serviceTasks: own, allTasks: total }: RankedNode,
   { service }: Placement,
   isOver: boolean,

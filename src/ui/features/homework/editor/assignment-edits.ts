@@ -1,12 +1,12 @@
 /** Builds assignments and their items, and says what an edit means for work that students have done. */
 import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../../course/format/lesson.ts';
-import { fileOf } from '../../../../course/format/lesson-formats.ts';
+import { lessonFileOf } from '../../../../course/format/lesson-formats.ts';
 import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
 import { type Assignment, type AssignmentItem, lessonOfItem } from '../../../../course/grading/assignment.ts';
 import { slugOf } from '../../../../course/grading/assignment-file.ts';
 import { gradedSteps } from '../../../../course/grading/challenge.ts';
-import { statedGrade } from '../../../../course/grading/grade.ts';
+import { claimedGrade } from '../../../../course/grading/grade.ts';
 import { isSameLayout, layoutOf, withoutRightAnswers } from '../../../../course/grading/work.ts';
 import { incidentWithId } from '../../../../course/incidents/incident.ts';
 import { lessonSources } from '../../../player/store/course.ts';
@@ -24,7 +24,9 @@ export function newAssignment(title: string, items: readonly AssignmentItem[] = 
 export function currentItem(id: string, ownLessons: readonly Lesson[]): AssignmentItem | undefined {
   const own = ownLessons.find((lesson) => lesson.id === id && draftProblem(lesson) === null);
   // An assignment's file changes line ends in this way, and its items must compare equal afterwards.
-  const source = own ? fileOf(tidied(own)).text.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n') : lessonSources.get(id);
+  const source = own
+    ? lessonFileOf(tidied(own)).text.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n')
+    : lessonSources.get(id);
   return source === undefined ? undefined : { id, source };
 }
 
@@ -60,7 +62,7 @@ export function factsOf(item: AssignmentItem): ItemFacts {
 
 export function pointsFor(item: AssignmentItem, { predictions }: Pick<Assignment, 'predictions'>): number {
   const { lesson } = factsOf(item);
-  return lesson ? statedGrade([{ id: item.id, lesson, predictions }], { items: {} }).total : 0;
+  return lesson ? claimedGrade([{ id: item.id, lesson, predictions }], { items: {} }).total : 0;
 }
 
 function readFacts(item: AssignmentItem): ItemFacts {

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useState } from 'react';
 import type { AssignmentItem } from '../../../../course/grading/assignment.ts';
 import { MAX_ITEMS } from '../../../../course/grading/assignment-file.ts';
-import { INCIDENTS, incident } from '../../../../course/incidents/incident.ts';
+import { INCIDENT_COUNT, incident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
 import { lineField } from '../../../components/control-classes.ts';
 import { Failure } from '../../../player/controls/file-controls.tsx';
@@ -67,7 +67,10 @@ export function ItemPicker({ items, onAdd }: Props): JSX.Element {
       <div className="flex flex-wrap items-center gap-2">
         <span className="text-t2">{t`Add a random one:`}</span>
         {levelNames.map((name, index) => (
-          <Button key={name} onClick={() => add({ id: incident(Math.floor(Math.random() * INCIDENTS), index + 1).id })}>
+          <Button
+            key={name}
+            onClick={() => add({ id: incident(Math.floor(Math.random() * INCIDENT_COUNT), index + 1).id })}
+          >
             {name}
           </Button>
         ))}

@@ -7,8 +7,8 @@ import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
 import type { CourseSource } from '../../../../course/grading/assignment.ts';
 import { readAssignment, writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { BadResult, readResult } from '../../../../course/grading/result.ts';
-import { type RejectedFile, schemeOf } from '../../../../course/grading/roster.ts';
-import { unpacked } from '../../../../course/grading/unpack.ts';
+import { markingSchemeOf, type RejectedFile } from '../../../../course/grading/roster.ts';
+import { unpackFiles } from '../../../../course/grading/unpack.ts';
 import { MERGED_LESSONS } from '../../../../course/outline.ts';
 import { bytesOf } from '../../../../lib/blob-bytes.ts';
 import { decodeTextOrNull } from '../../../../lib/decode-text.ts';
@@ -71,7 +71,7 @@ export function gradeAgainst(copy: Copy): void {
   const present = get().copy;
   if (present && isSameCopy(present, copy)) return;
   try {
-    adoptCopy(copy, schemeOf(copy.assignment, courseSource));
+    adoptCopy(copy, markingSchemeOf(copy.assignment, courseSource));
   } catch (error) {
     if (!(error instanceof BadLesson)) throw error;
     rejectCopy(error.message);
@@ -109,7 +109,7 @@ const isSameCopy = (a: Copy, b: Copy): boolean => writeAssignment(a.assignment) 
 async function readAll(chosen: readonly ChosenFile[]): Promise<SortedFile[]> {
   const files: SortedFile[] = [];
   const ordered = chosen.toSorted((a, b) => a.path.localeCompare(b.path));
-  for await (const one of unpacked(ordered)) files.push('blob' in one ? await readOne(one.file, one.blob) : one);
+  for await (const one of unpackFiles(ordered)) files.push('blob' in one ? await readOne(one.file, one.blob) : one);
   return files;
 }
 

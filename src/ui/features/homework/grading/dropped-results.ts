@@ -1,6 +1,6 @@
 /** Recognises results among the files that are opened, also in a zip, without loading the course. */
 
-import { unpacked } from '../../../../course/grading/unpack.ts';
+import { unpackFiles } from '../../../../course/grading/unpack.ts';
 import { recognise } from '../../../../course/opening/recognise.ts';
 import { bytesOf } from '../../../../lib/blob-bytes.ts';
 import { retrying } from '../../../../lib/retry.ts';
@@ -17,7 +17,7 @@ export async function openResults(files: readonly ChosenFile[]): Promise<void> {
 }
 
 export async function holdsResult(files: readonly ChosenFile[]): Promise<boolean> {
-  for await (const one of unpacked(files)) {
+  for await (const one of unpackFiles(files)) {
     const head = 'blob' in one && (await bytesOf(one.blob.slice(0, HEAD_BYTES)));
     if (head && recognise(new TextDecoder().decode(head))[0] === 'results') return true;
   }

@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { Check, Play, X } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
 import { i18n } from '#i18n';
-import { type Lesson, rightAnswers } from '../../../../course/format/lesson.ts';
+import { correctAnswers, type Lesson } from '../../../../course/format/lesson.ts';
 import type { QuestionGrade } from '../../../../course/grading/grade.ts';
 import type { GradedResult, MarkingScheme } from '../../../../course/grading/roster.ts';
 import { POINTS } from '../../../../course/grading/score.ts';
@@ -72,7 +72,7 @@ function Answer({ lesson, question }: { lesson: Lesson; question: QuestionGrade 
   const textOf = (choice: number | string): string =>
     (typeof choice === 'number' ? predict?.answers[choice] : causes[choice as CauseId]?.label) ?? '?';
   const given = [answer ?? []].flat().map(textOf).join('; ');
-  const right = (isIncident(lesson) ? lesson.causes : rightAnswers(predict!)).map(textOf).join('; ');
+  const right = (isIncident(lesson) ? lesson.causes : correctAnswers(predict!)).map(textOf).join('; ');
   return (
     <Marked isGood={isRight} label={isRight ? t`Right answer` : t`No point`}>
       <QuestionText step={lesson.steps[step]!} />

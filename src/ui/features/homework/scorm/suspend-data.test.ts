@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_STEPS } from '../../../../course/format/lesson-schema.ts';
 import { MAX_ITEMS } from '../../../../course/grading/assignment-file.ts';
-import { statedGrade } from '../../../../course/grading/grade.ts';
-import { type MarkingScheme, schemeOf } from '../../../../course/grading/roster.ts';
+import { claimedGrade } from '../../../../course/grading/grade.ts';
+import { type MarkingScheme, markingSchemeOf } from '../../../../course/grading/roster.ts';
 import { challengePoints, POINTS, type StepWork } from '../../../../course/grading/score.ts';
 import { layoutOf } from '../../../../course/grading/work.ts';
 import { BadSuspendData, MAX_SUSPEND_DATA, packWork, type SuspendedWork, unpackWork } from './suspend-data.ts';
@@ -24,7 +24,7 @@ function step(answers: number): string {
 
 function schemeWith(lessons: number, steps: number, answers: number, id = 'week-1'): MarkingScheme {
   const source = `---\ntitle: Own\n---\n\n${step(answers).repeat(steps)}`;
-  const { lesson } = schemeOf({ id, title: '', items: [{ id: 'own', source }] }, () => undefined).items[0]!;
+  const { lesson } = markingSchemeOf({ id, title: '', items: [{ id: 'own', source }] }, () => undefined).items[0]!;
   return { id, title: 'Week 1', items: Array.from({ length: lessons }, (_, at) => ({ id: `own-${at}`, lesson })) };
 }
 
@@ -53,7 +53,7 @@ describe('suspend data', () => {
   });
 
   it('keeps the order of the guesses in an incident', () => {
-    const scheme = schemeOf({ id: 'a', title: 'A', items: [{ id: 'incident-7' }] }, () => undefined);
+    const scheme = markingSchemeOf({ id: 'a', title: 'A', items: [{ id: 'incident-7' }] }, () => undefined);
     const layout = layoutOf(scheme.items[0]!.lesson);
     const item = {
       layout,
@@ -98,7 +98,7 @@ describe('suspend data', () => {
         expect(text[0]).toBe('B');
         expect(text.length).toBeLessThanOrEqual(MAX_SUSPEND_DATA);
         expect(answers(restored)).toEqual(answers(saved));
-        expect(statedGrade(largest.items, restored).points).toBe(statedGrade(largest.items, saved).points);
+        expect(claimedGrade(largest.items, restored).points).toBe(claimedGrade(largest.items, saved).points);
       }),
       { numRuns: 10 },
     );

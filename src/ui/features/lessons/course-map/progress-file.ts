@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
-import { forFile } from '../../../../course/grading/work.ts';
+import { redactForFile } from '../../../../course/grading/work.ts';
 import { decodeTextOrNull } from '../../../../lib/decode-text.ts';
 import type { Progress } from '../../../player/store/progress.ts';
 import { isSameQuestion, mergeResults, missedSchema, resultSchema } from '../../../player/store/results.ts';
@@ -24,7 +24,7 @@ const fields = v.object({
 });
 
 export function writeProgressFile(progress: Progress): string {
-  const results = progress.results && forFile(progress.results);
+  const results = progress.results && redactForFile(progress.results);
   return `${JSON.stringify({ swarmscopeProgress: FORMAT, ...progress, results }, null, 2)}\n`;
 }
 

@@ -1,7 +1,7 @@
 /** Takes the presenter through the current scene as a clicker does, so that an export shows what the class would see. */
 
 import { t } from '@lingui/core/macro';
-import type { Position } from '../../../../course/talks/talk.ts';
+import type { TalkPosition } from '../../../../course/talks/talk.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import { lengthMs } from '../../../../protocol/request-story.ts';
 import { click } from '../../../actions/clicker.ts';
@@ -17,7 +17,7 @@ import { passTimeWith } from '../scene-player.ts';
 import { showStoryStep } from '../scene-story.ts';
 
 interface Visitor {
-  rest(position: Position): Promise<void>;
+  rest(position: TalkPosition): Promise<void>;
   /** Lets the time of a step's wait, or of a followed request's story, pass. Without it, the steps are skipped. */
   play?(until: Micros, onFrame: () => void): Promise<void>;
 }

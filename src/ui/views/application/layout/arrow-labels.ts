@@ -5,10 +5,10 @@
 import { type Box, overlaps } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { around, contains, placeLabels } from '../../canvas/labels/place-labels.ts';
-import { HEAD_ROOM, LABEL_HEIGHT } from './metrics.ts';
+import { ARROWHEAD_CLEARANCE, LABEL_HEIGHT } from './metrics.ts';
 import type { GraphArrow, PlacedArrow, PlacedGroup } from './types.ts';
 
-const SLIDE = 16;
+const SLIDE_STEP = 16;
 
 export function labelArrows(
   arrows: readonly GraphArrow[],
@@ -28,15 +28,17 @@ export function labelArrows(
 
 function* spotsAlong(line: Polyline, w: number, costOf: (spot: Box) => number): Generator<Box> {
   const [length, h] = [lengthOf(line), LABEL_HEIGHT];
-  const isLevel = line.at(-1)!.y === line.at(-2)!.y;
-  const [dx, dy] = isLevel ? [0, -h / 2 - 3] : [w / 2 + HEAD_ROOM / 2, 0];
-  const nearest = line.length === 2 ? length / 2 : isLevel ? w / 2 + HEAD_ROOM / 2 : h / 2 + 1;
+  const isHorizontal = line.at(-1)!.y === line.at(-2)!.y;
+  const [dx, dy] = isHorizontal ? [0, -h / 2 - 3] : [w / 2 + ARROWHEAD_CLEARANCE / 2, 0];
+  const nearest = line.length === 2 ? length / 2 : isHorizontal ? w / 2 + ARROWHEAD_CLEARANCE / 2 : h / 2 + 1;
   const at = (distance: number, side: number): Box => {
     const { x, y } = pointAlong(line, length - distance);
     return { x: Math.round(x + side * dx - w / 2), y: Math.round(y + side * dy - h / 2), w, h };
   };
-  const beside = [1, -1].flatMap((side) => [...around(at(nearest, side), isLevel ? SLIDE : 0, isLevel ? 0 : SLIDE)]);
+  const beside = [1, -1].flatMap((side) => [
+    ...around(at(nearest, side), isHorizontal ? SLIDE_STEP : 0, isHorizontal ? 0 : SLIDE_STEP),
+  ]);
   const costs = new Map(beside.map((spot) => [spot, costOf(spot)]));
   yield* beside.sort((a, b) => costs.get(a)! - costs.get(b)!);
-  for (let distance = nearest; distance < length; distance += SLIDE) yield at(distance, 0);
+  for (let distance = nearest; distance < length; distance += SLIDE_STEP) yield at(distance, 0);
 }

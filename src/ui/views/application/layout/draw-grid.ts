@@ -6,31 +6,31 @@ import type { Box, Point } from '../../../state/geometry.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
 import type { Route } from './grid.ts';
 import { heightOf, LANE_PITCH, type MeasuredGrid, type Span } from './measure-grid.ts';
-import { HEAD_ROOM, LABEL_HEIGHT } from './metrics.ts';
-import { type GraphGroup, moved, type PlacedGroup, type Style } from './types.ts';
+import { ARROWHEAD_CLEARANCE, LABEL_HEIGHT } from './metrics.ts';
+import { type GraphGroup, type LayoutStyle, type PlacedGroup, translated } from './types.ts';
 
 type GridPoint = readonly [u: number, v: number];
 
 const CURVE_STEPS = 8;
 /** Arrows that run backwards keep this distance from those that run forwards. */
-const OPPOSITE = 11;
+const OPPOSITE_OFFSET = 11;
 /** Arrows that run downwards attach this far from a box's right edge, clear of the names of networks. */
 const INDENT = 52;
 
 export function drawGrid(
   group: GraphGroup,
   measured: MeasuredGrid,
-  style: Style,
+  style: LayoutStyle,
   corner: Point,
 ): Pick<PlacedGroup, 'boxes' | 'networks'> & { lines: Polyline[] } {
   const { grid, columns, rows, channels, areas } = measured;
-  const { isDown, metrics } = style;
-  const pointAt = ([u, v]: GridPoint): Point => moved(isDown ? { x: v, y: u } : { x: u, y: v }, corner);
+  const { isVertical: isDown, metrics } = style;
+  const pointAt = ([u, v]: GridPoint): Point => translated(isDown ? { x: v, y: u } : { x: u, y: v }, corner);
   const rectAt = (u: Span, v: Span): Box => {
     const [start, end] = [pointAt([u[0], v[0]]), pointAt([u[1], v[1]])];
     return { ...start, w: end.x - start.x, h: end.y - start.y };
   };
-  const sideOf = (row: number): number => {
+  const attachmentOf = (row: number): number => {
     const [start, end] = rows[row]!;
     return !isDown ? start + metrics.boxHeight / 2 : areas.length > 0 ? end - INDENT : (start + end) / 2;
   };
@@ -47,13 +47,14 @@ export function drawGrid(
     const sign = Math.sign(to.column - from.column);
     const [near, far] = sign > 0 ? ([0, 1] as const) : ([1, 0] as const);
     const opposes = (other: Route): boolean => other.from.column === to.column && other.to.column === from.column;
-    const shift = sign < 0 && grid.routes.some(opposes) ? OPPOSITE : 0;
-    const start: GridPoint = [source[far], sideOf(from.row) + shift];
+    const shift = sign < 0 && grid.routes.some(opposes) ? OPPOSITE_OFFSET : 0;
+    const start: GridPoint = [source[far], attachmentOf(from.row) + shift];
     const exit: GridPoint = [columns[from.column]![far], start[1]];
     if (!lane) {
-      const tip: GridPoint = [target[near], sideOf(to.row) + shift];
+      const tip: GridPoint = [target[near], attachmentOf(to.row) + shift];
       if (from.row === to.row) return [start, tip];
-      const neck = columns[to.column]![near] - sign * (HEAD_ROOM + (isDown ? LABEL_HEIGHT - 8 : arrow.labelWidth - 4));
+      const neck =
+        columns[to.column]![near] - sign * (ARROWHEAD_CLEARANCE + (isDown ? LABEL_HEIGHT - 8 : arrow.labelWidth - 4));
       return [start, ...curve(exit, [neck, tip[1]]), tip];
     }
     const level = channels[lane.channel]! + lane.index * LANE_PITCH;

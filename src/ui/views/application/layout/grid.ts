@@ -32,14 +32,14 @@ export function gridOf(layers: readonly Layer[], arrows: readonly GraphArrow[], 
   const cells = new Map<string, Cell>();
   const columns: Layer[] = [];
   for (const layer of layers) {
-    const wishes = layer.map((box) => {
+    const preferredRows = layer.map((box) => {
       const others = arrows.flatMap(({ from, to }) => (to === box.id ? from : from === box.id ? to : []));
       const placed = others.flatMap((id) => cells.get(id)?.row ?? []);
       return { box, row: placed.length > 0 ? mean(placed) : (rows - 1) / 2 };
     });
-    wishes.sort((a, b) => a.row - b.row);
-    for (let start = 0; start < wishes.length; start += rows) {
-      const column = wishes.slice(start, start + rows);
+    preferredRows.sort((a, b) => a.row - b.row);
+    for (let start = 0; start < preferredRows.length; start += rows) {
+      const column = preferredRows.slice(start, start + rows);
       const wanted = Math.round(mean(column.map(({ row }, index) => row - index)));
       const first = start > 0 ? 0 : Math.max(0, Math.min(wanted, rows - column.length));
       for (const [index, { box }] of column.entries())

@@ -10,7 +10,7 @@ export type Layer = readonly GraphBox[];
 type Zone = readonly GraphBox[];
 
 /** More zones keep their initial order, because the search is cubic. */
-const MOST_ZONES_SEARCHED = 12;
+const MAX_ZONES_SEARCHED = 12;
 const SPLIT_NETWORK_COST = 1000;
 
 export function layersOf({ boxes, arrows }: GraphGroup, hasAreas: boolean): Layer[] {
@@ -19,11 +19,11 @@ export function layersOf({ boxes, arrows }: GraphGroup, hasAreas: boolean): Laye
   // Calls between members appear one by one as traffic flows, and would each be able to reorder the whole diagram.
   const callers = new Set(boxes.filter(({ role }) => role === 'caller').map(({ id }) => id));
   const incoming = arrows.filter(({ from }) => callers.has(from));
-  return ordered(zones, incoming).flatMap((zone, index, all) => layersIn(zone, all[index - 1] ?? [], arrows));
+  return orderZones(zones, incoming).flatMap((zone, index, all) => layersIn(zone, all[index - 1] ?? [], arrows));
 }
 
 /** Moves one zone of members at a time, for as long as that lowers the cost. */
-function ordered(zones: readonly Zone[], arrows: readonly GraphArrow[]): Zone[] {
+function orderZones(zones: readonly Zone[], arrows: readonly GraphArrow[]): Zone[] {
   const withRole = (role: GraphBox['role']): Zone[] => zones.filter(([first]) => first!.role === role);
   const [before, after] = [withRole('caller'), [...withRole('outsider'), ...withRole('vacancy')]];
   let best = withRole('member');
@@ -32,7 +32,7 @@ function ordered(zones: readonly Zone[], arrows: readonly GraphArrow[]): Zone[] 
   const costOf = (order: readonly Zone[]): number =>
     orderCost([...before, ...order, ...after], arrows) + order.indexOf(leading!) / 100;
   let bestCost = costOf(best);
-  for (let improved = best.length <= MOST_ZONES_SEARCHED; improved; ) {
+  for (let improved = best.length <= MAX_ZONES_SEARCHED; improved; ) {
     improved = false;
     const moves = best.flatMap((zone, from) => best.map((_, to) => best.toSpliced(from, 1).toSpliced(to, 0, zone)));
     for (const order of [best.toReversed(), ...moves]) {
@@ -61,18 +61,18 @@ function layersIn(zone: Zone, previous: Zone, arrows: readonly GraphArrow[]): La
   const areLinked = (a: GraphBox, b: GraphBox): boolean => calls(a, b) || calls(b, a);
   const seen = new Set<GraphBox>();
   // A depth-first search finishes every box after those that it calls, except in a cycle.
-  const finished = (box: GraphBox): GraphBox[] => {
+  const postOrder = (box: GraphBox): GraphBox[] => {
     if (seen.has(box)) return [];
     seen.add(box);
     return [
       ...zone
         .filter((other) => calls(box, other))
         .toReversed()
-        .flatMap(finished),
+        .flatMap(postOrder),
       box,
     ];
   };
-  const inCallOrder = (starts: Zone): GraphBox[] => starts.toReversed().flatMap(finished).reverse();
+  const inCallOrder = (starts: Zone): GraphBox[] => starts.toReversed().flatMap(postOrder).reverse();
   const entries = zone.filter((box) => previous.some((other) => calls(other, box)));
   const linked = zone.filter((box) => zone.some((other) => areLinked(box, other)));
   const layers: GraphBox[][] = [];

@@ -16,16 +16,16 @@ import { type Grid, gridOf } from './grid.ts';
 import { layersOf } from './layers.ts';
 import { type MeasuredGrid, measureGrid } from './measure-grid.ts';
 import { LABEL_HEIGHT, MARK_PITCH, SIZES } from './metrics.ts';
-import { type GraphGroup, type Layout, moved, type PlacedGroup, type Style } from './types.ts';
+import { type GraphGroup, type Layout, type LayoutStyle, type PlacedGroup, translated } from './types.ts';
 
 const ROW_COUNTS = [1, 2, 3, 4, 5, 6, 8, 11, 15, 20, 30, 50];
-const MOST_GROUPS_ACROSS = 3;
+const MAX_GROUPS_PER_ROW = 3;
 const GROUP_GAP = { x: 24, y: 4 };
 const HEADER_GAP = { x: 12, y: 0 };
 /** Each of these is as bad as so many steps towards smaller boxes. */
 const COST = { lane: 2, row: 0.1, marks: 12, otherDirection: 20, splitNetwork: 100 } as const;
 /** In a narrower container, columns run from top to bottom if they can. */
-const LEAST_WIDTH_ACROSS = 520;
+const MIN_HORIZONTAL_WIDTH = 520;
 
 interface Option extends Size {
   readonly cost: number;
@@ -47,21 +47,21 @@ export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boole
   const needsLarge = groups.some(({ boxes }) => boxes.some(({ hasSeveralTasks }) => hasSeveralTasks));
   const styles = SIZES.slice(needsLarge ? 0 : 1).flatMap((metrics) =>
     (isLarge ? [false] : [true, false]).flatMap((hasAreas) =>
-      [false, true].map((isDown): Style => ({ metrics, hasAreas, isDown })),
+      [false, true].map((isDown): LayoutStyle => ({ metrics, hasAreas, isVertical: isDown })),
     ),
   );
   const options = styles.flatMap((style) =>
-    Array.from({ length: isLarge ? 1 : Math.min(groups.length, MOST_GROUPS_ACROSS) }, (_, index) => {
+    Array.from({ length: isLarge ? 1 : Math.min(groups.length, MAX_GROUPS_PER_ROW) }, (_, index) => {
       const width = Math.floor((size.width - index * GROUP_GAP.x) / (index + 1));
       const share = { width, height: size.height / Math.ceil(groups.length / (index + 1)) - GROUP_GAP.y };
       const chosen = groups.map((group) => bestOf(optionsOf(group, style, share, isLarge), share));
-      const isTurned = style.isDown !== size.width < LEAST_WIDTH_ACROSS;
+      const isUnusualDirection = style.isVertical !== size.width < MIN_HORIZONTAL_WIDTH;
       const cost =
         SIZES.indexOf(style.metrics) +
         (style.hasAreas ? 0 : COST.marks) +
-        (isTurned ? COST.otherDirection : 0) +
+        (isUnusualDirection ? COST.otherDirection : 0) +
         chosen.reduce((sum, one) => sum + one.cost / groups.length, 0);
-      return { ...inLines(chosen, isLarge ? 0 : size.width, GROUP_GAP), style, chosen, cost };
+      return { ...wrapIntoLines(chosen, isLarge ? 0 : size.width, GROUP_GAP), style, chosen, cost };
     }),
   );
   const { width, height, rects, style, chosen } = bestOf(options, size);
@@ -70,16 +70,16 @@ export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boole
 }
 
 /** Returns the cheapest option that fits, or else the one that overflows least. Scrolling sideways is much worse. */
-function bestOf<One extends Option>(options: readonly One[], room: Size): One {
+function bestOf<One extends Option>(options: readonly One[], space: Size): One {
   const overflow = ({ width, height }: Size): number =>
-    1000 * Math.max(0, width - room.width) + Math.max(0, height - room.height);
+    1000 * Math.max(0, width - space.width) + Math.max(0, height - space.height);
   return options.toSorted((a, b) => overflow(a) - overflow(b) || a.cost - b.cost)[0]!;
 }
 
-const knownGrids = { areas: new WeakMap<GraphGroup, Grid[]>(), marks: new WeakMap<GraphGroup, Grid[]>() };
+const gridCache = { areas: new WeakMap<GraphGroup, Grid[]>(), marks: new WeakMap<GraphGroup, Grid[]>() };
 
 function gridsOf(group: GraphGroup, hasAreas: boolean): Grid[] {
-  return cached(knownGrids[hasAreas ? 'areas' : 'marks'], group, () => {
+  return cached(gridCache[hasAreas ? 'areas' : 'marks'], group, () => {
     const layers = layersOf(group, hasAreas);
     const longest = Math.max(0, ...layers.map(({ length }) => length));
     const counts = [...ROW_COUNTS.filter((rows) => rows < longest), longest];
@@ -87,13 +87,13 @@ function gridsOf(group: GraphGroup, hasAreas: boolean): Grid[] {
   });
 }
 
-function optionsOf(group: GraphGroup, style: Style, room: Size, isLarge: boolean): GroupOption[] {
+function optionsOf(group: GraphGroup, style: LayoutStyle, space: Size, isLarge: boolean): GroupOption[] {
   const legend = style.hasAreas ? [] : Object.values(group.networkWidths).map((width) => MARK_PITCH + width);
   const widths = [group.titleWidth, ...legend].filter((width) => width > 0);
-  const sizes = widths.map((width) => ({ width: Math.min(width, room.width), height: LABEL_HEIGHT }));
-  const header = inLines(sizes, room.width, HEADER_GAP);
+  const sizes = widths.map((width) => ({ width: Math.min(width, space.width), height: LABEL_HEIGHT }));
+  const header = wrapIntoLines(sizes, space.width, HEADER_GAP);
   return gridsOf(group, style.hasAreas).map((grid) => {
-    const measured = measureGrid(group, grid, style, { ...room, height: room.height - header.height });
+    const measured = measureGrid(group, grid, style, { ...space, height: space.height - header.height });
     const { areas } = measured;
     const splits = areas.length - new Set(areas.map(({ network }) => network)).size;
     const lanes = grid.routes.filter(({ lane }) => lane).length;
@@ -113,15 +113,24 @@ function optionsOf(group: GraphGroup, style: Style, room: Size, isLarge: boolean
  * Keeps a stack's name from seeming to label the callers. It moves to where the members begin. In a grid that runs
  * downwards, it takes the whole width instead, and is drawn as a heading with a rule.
  */
-function alignedHeader({ rects, width }: Size & { rects: Box[] }, measured: MeasuredGrid, { isDown }: Style): Box[] {
+function alignedHeader(
+  { rects, width }: Size & { rects: Box[] },
+  measured: MeasuredGrid,
+  { isVertical: isDown }: LayoutStyle,
+): Box[] {
   const spare = Math.max(0, measured.width - width);
   if (isDown) return rects.length === 1 ? [{ ...rects[0]!, w: width + spare }] : rects;
   const firstMember = measured.grid.columns.findIndex(([box]) => box!.role !== 'caller');
   const x = Math.min(spare, measured.columns[firstMember]?.[0] ?? 0);
-  return rects.map((rect) => moved(rect, { x, y: 0 }));
+  return rects.map((rect) => translated(rect, { x, y: 0 }));
 }
 
-function placeGroup(group: GraphGroup, { measured, header, top }: GroupOption, style: Style, rect: Box): PlacedGroup {
+function placeGroup(
+  group: GraphGroup,
+  { measured, header, top }: GroupOption,
+  style: LayoutStyle,
+  rect: Box,
+): PlacedGroup {
   const drawn = drawGrid(group, measured, style, { x: 0, y: top });
   const title = group.titleWidth > 0 ? header[0] : undefined;
   const legend = header.slice(title ? 1 : 0);
@@ -133,7 +142,7 @@ function placeGroup(group: GraphGroup, { measured, header, top }: GroupOption, s
 }
 
 /** Sets items side by side, and begins a new line where one would reach beyond `available`. */
-function inLines(items: readonly Size[], available: number, gap: typeof GROUP_GAP): Size & { rects: Box[] } {
+function wrapIntoLines(items: readonly Size[], available: number, gap: typeof GROUP_GAP): Size & { rects: Box[] } {
   let [x, y, width, height] = [0, 0, 0, 0];
   const rects = items.map(({ width: w, height: h }) => {
     if (x > 0 && x + w > available) [x, y] = [0, height + gap.y];

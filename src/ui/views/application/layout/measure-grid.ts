@@ -4,9 +4,9 @@
  */
 import type { Size } from '../../canvas/element-size.ts';
 import type { Grid } from './grid.ts';
-import { HEAD_ROOM, LABEL_HEIGHT } from './metrics.ts';
+import { ARROWHEAD_CLEARANCE, LABEL_HEIGHT } from './metrics.ts';
 import { networkRuns, type Run } from './network-runs.ts';
-import type { GraphBox, GraphGroup, Style } from './types.ts';
+import type { GraphBox, GraphGroup, LayoutStyle } from './types.ts';
 
 export type Span = readonly [start: number, end: number];
 /** A least and a greatest length. */
@@ -24,9 +24,9 @@ export interface MeasuredGrid extends Size {
 
 export const LANE_PITCH = 10;
 /** The widths up to which boxes and gutters grow. A wide box has room for three files of tasks. */
-const WIDEST = { wide: 370, member: 210, other: 140, rowGap: 14, gutter: 150 } as const;
+const MAX_WIDTH = { wide: 370, member: 210, other: 140, rowGap: 14, gutter: 150 } as const;
 /** A gutter of this width holds a usual label, so a new arrow in it moves nothing. */
-const USUAL_GUTTER = 58;
+const DEFAULT_GUTTER = 58;
 /** An arrow needs this length to bend from one row to another. */
 const BEND = 22;
 /** The distance between the edges of two areas that would otherwise coincide. */
@@ -37,20 +37,20 @@ const PLAIN_HEIGHT = 92;
 
 export const heightOf = (
   { role, hasVolume }: GraphBox,
-  { metrics: { boxHeight, volumeHeight }, isDown }: Style,
+  { metrics: { boxHeight, volumeHeight }, isVertical: isDown }: LayoutStyle,
 ): number =>
   isDown && role !== 'member' ? Math.min(boxHeight, PLAIN_HEIGHT) : boxHeight + (hasVolume ? volumeHeight : 0);
 
-export function measureGrid(group: GraphGroup, grid: Grid, style: Style, room: Size): MeasuredGrid {
-  const { metrics, hasAreas, isDown } = style;
+export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, space: Size): MeasuredGrid {
+  const { metrics, hasAreas, isVertical: isDown } = style;
   const { padding } = metrics;
   const runs = hasAreas ? networkRuns(grid.columns) : [];
   const deepest = Math.max(0, ...runs.map(({ level }) => level));
-  const ownColumn = ({ first, last }: Run): number =>
+  const exclusiveColumn = ({ first, last }: Run): number =>
     grid.columns.findIndex(([box], column) => first <= column && column <= last && box!.networks.length === 1);
-  const named = (run: Run): number => (isDown ? run.first : Math.max(run.first, ownColumn(run)));
+  const named = (run: Run): number => (isDown ? run.first : Math.max(run.first, exclusiveColumn(run)));
   // Names share one line if each area has a column to itself. Otherwise every level gets a line.
-  const step = isDown || runs.every((run) => ownColumn(run) >= 0) ? INSET : LABEL_HEIGHT;
+  const step = isDown || runs.every((run) => exclusiveColumn(run) >= 0) ? INSET : LABEL_HEIGHT;
   const margin = (run: Run, side: 'first' | 'last'): number => {
     const inner = runs.filter((other) => other[side] === run[side] && other.level > run.level).length;
     return isDown && side === 'first' ? LABEL_HEIGHT * (inner + 1) : padding + INSET * inner;
@@ -58,12 +58,12 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: Style, room: S
   const edges = (side: 'first' | 'last', column: number): number =>
     Math.max(0, ...runs.filter((run) => run[side] === column).map((run) => margin(run, side)));
 
-  const widest = isDown || metrics.density === 'large' ? WIDEST.wide : WIDEST.member;
+  const widest = isDown || metrics.density === 'large' ? MAX_WIDTH.wide : MAX_WIDTH.member;
   const widths = (boxes: readonly GraphBox[], names: readonly Run[]): Range => {
     const forBoxes = boxes.map(({ width, marksWidth = 0 }) => width + (hasAreas ? 0 : marksWidth));
     const forNames = names.map(({ network }) => group.networkWidths[network]! + 4);
     const least = Math.max(metrics.boxWidth, ...forBoxes, ...forNames);
-    return rangeOf(least, boxes.some(({ role }) => role === 'member') ? widest : WIDEST.other);
+    return rangeOf(least, boxes.some(({ role }) => role === 'member') ? widest : MAX_WIDTH.other);
   };
   const heights = (boxes: readonly GraphBox[]): Range => rangeOf(Math.max(...boxes.map((box) => heightOf(box, style))));
   const gutter = (before: number): Range => {
@@ -74,28 +74,28 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: Style, room: S
     );
     const forAreas = edges('last', before) + edges('first', before + 1);
     const forArrows = crossing.map(({ arrow, from, to }) => {
-      const straight = isDown ? LABEL_HEIGHT + 4 : arrow.labelWidth + Math.max(HEAD_ROOM, forAreas + 2);
+      const straight = isDown ? LABEL_HEIGHT + 4 : arrow.labelWidth + Math.max(ARROWHEAD_CLEARANCE, forAreas + 2);
       return straight + (from.row === to.row ? 0 : BEND);
     });
     const isOpen = grid.routes.length > 0 && (hasAreas || crossing.length > 0);
-    const least = Math.max(forAreas + 8, isOpen && !isDown ? USUAL_GUTTER : 0, ...forArrows);
-    return rangeOf(least, !isOpen ? 0 : isDown ? USUAL_GUTTER : WIDEST.gutter);
+    const least = Math.max(forAreas + 8, isOpen && !isDown ? DEFAULT_GUTTER : 0, ...forArrows);
+    return rangeOf(least, !isOpen ? 0 : isDown ? DEFAULT_GUTTER : MAX_WIDTH.gutter);
   };
   const [lastColumn, lastRow] = [grid.columns.length - 1, grid.rows - 1];
   const namedAt = (column: number): Run[] => runs.filter((run) => named(run) === column);
-  const along = grid.columns.flatMap((boxes, column) => [
+  const columnRanges = grid.columns.flatMap((boxes, column) => [
     isDown ? heights(boxes) : widths(boxes, namedAt(column)),
     column < lastColumn ? gutter(column) : rangeOf(edges('last', column)),
   ]);
-  const columns = spread(edges('first', 0), along, isDown ? room.height : room.width);
+  const columns = distribute(edges('first', 0), columnRanges, isDown ? space.height : space.width);
 
   // A label stands beside the piece of an arrow that leads from its lane to its target.
-  const toLane = HEAD_ROOM + (isDown ? 2 * LABEL_HEIGHT : LABEL_HEIGHT - 6);
+  const toLane = ARROWHEAD_CLEARANCE + (isDown ? 2 * LABEL_HEIGHT : LABEL_HEIGHT - 6);
   const forLanes = (channel: number): number => grid.lanes[channel]! && toLane + grid.lanes[channel]! * LANE_PITCH;
   const forAreas = runs.length > 0 ? padding + deepest * INSET : 0;
-  const across = Array.from({ length: grid.rows }, (_, row) => {
+  const rowRanges = Array.from({ length: grid.rows }, (_, row) => {
     const boxes = grid.columns.flat().filter(({ id }) => grid.cells.get(id)!.row === row);
-    const gap = row < lastRow ? rangeOf(forLanes(row) || padding, WIDEST.rowGap) : rangeOf(forLanes(row) + forAreas);
+    const gap = row < lastRow ? rangeOf(forLanes(row) || padding, MAX_WIDTH.rowGap) : rangeOf(forLanes(row) + forAreas);
     return [isDown ? widths(boxes, row === 0 ? runs : []) : heights(boxes), gap];
   });
   const top = isDown || runs.length === 0 ? forAreas : LABEL_HEIGHT + Math.max(0, padding - 6) + deepest * step;
@@ -103,7 +103,7 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: Style, room: S
     forLanes(grid.rows) - forAreas,
     grid.lanes[grid.rows]! && (grid.lanes[grid.rows]! + 1) * LANE_PITCH,
   );
-  const rows = spread(top, across.flat(), (isDown ? room.width : room.height) - outer);
+  const rows = distribute(top, rowRanges.flat(), (isDown ? space.width : space.height) - outer);
   const outerLanes = rows.end + outer - grid.lanes[grid.rows]! * LANE_PITCH;
   return {
     grid,
@@ -124,7 +124,7 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: Style, room: S
 const rangeOf = (least: number, most = least): Range => [least, Math.max(least, most)];
 
 /** Grows `ranges` (tracks, each followed by a gap) to fill `available`. Tracks get most, as they hold the text. */
-function spread(start: number, ranges: readonly Range[], available: number): { spans: Span[]; end: number } {
+function distribute(start: number, ranges: readonly Range[], available: number): { spans: Span[]; end: number } {
   const growth = (parity: number): number =>
     ranges.reduce((sum, [least, most], index) => sum + (index % 2 === parity ? most - least : 0), 0);
   const slack = Math.max(0, available - ranges.reduce((sum, [least]) => sum + least, start));

@@ -28,4 +28,4 @@ export const LABEL_HEIGHT = 24;
 /** The width of a network's mark, with the space after it. */
 export const MARK_PITCH = 14;
 /** An arrow's head and its label keep this distance from each other. */
-export const HEAD_ROOM = 10;
+export const ARROWHEAD_CLEARANCE = 10;

@@ -67,18 +67,18 @@ export interface PlacedGroup extends Box {
 }
 
 /** The choices that all groups of a diagram share. */
-export interface Style {
+export interface LayoutStyle {
   readonly metrics: Metrics;
   /** Networks are areas around their members, and not marks on them. */
   readonly hasAreas: boolean;
   /** The columns follow each other from top to bottom. */
-  readonly isDown: boolean;
+  readonly isVertical: boolean;
 }
 
-export interface Layout extends Size, Style {
+export interface Layout extends Size, LayoutStyle {
   readonly groups: readonly PlacedGroup[];
 }
 
-export function moved<Shape extends Point>(shape: Shape, by: Point): Shape {
+export function translated<Shape extends Point>(shape: Shape, by: Point): Shape {
   return { ...shape, x: shape.x + by.x, y: shape.y + by.y };
 }

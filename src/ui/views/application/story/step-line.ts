@@ -6,14 +6,14 @@ import type { Place, RequestStep } from '../../../../protocol/request-story.ts';
 import type { Box } from '../../../state/geometry.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
 import type { DrawnCall } from '../diagram.ts';
-import { type Layout, moved } from '../layout/types.ts';
-import { partOf } from '../line-geometry.ts';
+import { type Layout, translated } from '../layout/types.ts';
+import { sectionOf } from '../line-geometry.ts';
 import { isCaller, isReturning } from '../story-calls.ts';
 
 /**
  * How far along the arrow each place lies. Only a container is at its head, so no other packet seems to have arrived.
  */
-const SHARES: Record<Place['is'], number> = {
+const FRACTIONS: Record<Place['is'], number> = {
   client: 0,
   port: 0.25,
   balancer: 0.5,
@@ -28,21 +28,21 @@ export function stepLine(step: RequestStep, call: DrawnCall, { groups }: Layout)
   const group = groups.find(({ id }) => id === call.group)!;
   const arrow = group.arrows.find(({ id }) => id === call.link);
   const whole = arrow?.points ?? loopAt(group.boxes.find(({ id }) => id === call.fromBox)!.rect);
-  const [start, end] = sharesOf(step, call);
-  const part = partOf(whole, Math.min(start, end), Math.max(start, end));
-  return (start > end ? part.reverse() : part).map((point) => moved(point, group));
+  const [start, end] = fractionsOf(step, call);
+  const part = sectionOf(whole, Math.min(start, end), Math.max(start, end));
+  return (start > end ? part.reverse() : part).map((point) => translated(point, group));
 }
 
-function sharesOf(step: RequestStep, { exchange, to }: DrawnCall): [number, number] {
+function fractionsOf(step: RequestStep, { exchange, to }: DrawnCall): [number, number] {
   const isBack = isReturning(step, exchange);
   const [first, last] = [step.way[0], step.way.at(-1)!];
   // Without a workload, the box at the arrow's head is the address itself.
-  const isGoal = ({ is }: Place): boolean =>
+  const isTarget = ({ is }: Place): boolean =>
     !to && (is === 'node' || is === 'internet' || (is === 'port' && step.kind === 'drop'));
-  const shareOf = (place: Place, mayBeCaller: boolean): number =>
-    mayBeCaller && isCaller(place, exchange) ? 0 : isGoal(place) ? 1 : SHARES[place.is];
-  const start = shareOf(first, !isBack);
-  return [start, step.way.length === 1 ? start : shareOf(last, isBack)];
+  const fractionOf = (place: Place, mayBeCaller: boolean): number =>
+    mayBeCaller && isCaller(place, exchange) ? 0 : isTarget(place) ? 1 : FRACTIONS[place.is];
+  const start = fractionOf(first, !isBack);
+  return [start, step.way.length === 1 ? start : fractionOf(last, isBack)];
 }
 
 /**

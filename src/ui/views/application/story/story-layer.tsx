@@ -7,9 +7,9 @@ import { useElementSize } from '../../canvas/element-size.ts';
 import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
 import RequestLayer from '../../canvas/request/request-layer.tsx';
 import type { Diagram } from '../diagram.ts';
-import { type Layout, moved, type PlacedGroup } from '../layout/types.ts';
+import { type Layout, type PlacedGroup, translated } from '../layout/types.ts';
 import { stepLine } from './step-line.ts';
-import { useInSight } from './use-in-sight.ts';
+import { useKeepVisible } from './use-keep-visible.ts';
 
 /** Numbers would hide the packet and its direction on a shorter arrow. */
 const SHORT_ARROW = 110;
@@ -28,14 +28,14 @@ export function StoryLayer({ followed, diagram, layout, zoom, isCentred, scrolle
   const [layer, size] = useElementSize<HTMLDivElement>();
   const { story, step, index } = followed;
   const margin = (side: 'width' | 'height'): number => (isCentred ? (size[side] - layout[side] * zoom) / 2 : 0);
-  const shown = ({ x, y }: Point): Point => ({ x: margin('width') + x * zoom, y: margin('height') + y * zoom });
+  const toLayerPoint = ({ x, y }: Point): Point => ({ x: margin('width') + x * zoom, y: margin('height') + y * zoom });
   const boxesOf = (rectsOf: (group: PlacedGroup) => Box[]): Box[] =>
     layout.groups.flatMap((group) =>
-      rectsOf(group).map((rect) => ({ ...shown(moved(rect, group)), w: rect.w * zoom, h: rect.h * zoom })),
+      rectsOf(group).map((rect) => ({ ...toLayerPoint(translated(rect, group)), w: rect.w * zoom, h: rect.h * zoom })),
     );
   const call = diagram.calls[index]!;
   const lineOf = (one: RequestStep): Polyline =>
-    stepLine(one, diagram.calls[story.steps.indexOf(one)]!, layout).map(shown);
+    stepLine(one, diagram.calls[story.steps.indexOf(one)]!, layout).map(toLayerPoint);
   const ends = boxesOf(({ id, boxes }) =>
     boxes.filter((box) => id === call.group && [call.fromBox, call.toBox].includes(box.id)).map(({ rect }) => rect),
   );
@@ -49,7 +49,7 @@ export function StoryLayer({ followed, diagram, layout, zoom, isCentred, scrolle
     step.kind === 'balance' && step.receiver
       ? stepLine({ ...step, way: [step.way.at(-1)!, step.receiver] }, call, layout)
       : [];
-  useInSight(scroller, layer, index, ends);
+  useKeepVisible(scroller, layer, index, ends);
   return (
     <div
       ref={layer}
@@ -62,7 +62,7 @@ export function StoryLayer({ followed, diagram, layout, zoom, isCentred, scrolle
           size={size}
           ends={[...ends, ...usedName]}
           obstacles={[...texts, ...boxesOf((group) => shortArrows(group, diagram))]}
-          onward={onward.map(shown)}
+          onward={onward.map(toLayerPoint)}
         />
       )}
     </div>

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, type ReactNode, useCallback, useRef, useState } from 'react';
-import { say } from '../../../../diagnosis/words/wording.ts';
+import { captionLines } from '../../../../diagnosis/words/wording.ts';
 import { Button } from '../../../components/button.tsx';
 import { ScrollRegion } from '../../../components/scroll-region.tsx';
 import { namesOf } from '../../../narration/event-subjects.ts';
@@ -129,7 +129,7 @@ const Row = memo(function Row({
   const { select, setHover, snapshot, events } = useCluster.getState();
   const news = event.kind === 'gossip.endpoint' && !event.data.own ? event.data : null;
   const { lead, rest } = news
-    ? say(endpointNewsText(news, event.machine ?? '', times))
+    ? captionLines(endpointNewsText(news, event.machine ?? '', times))
     : sentenceOf(event, namesOf(snapshot, events.list));
   const isInput = event.kind.startsWith('input.');
   // Several nodes can report the same, so this is no count of repetitions.

@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { ownersOf } from '../../../../diagnosis/facts/address-owners.ts';
 import type { RouteTask } from '../../../../diagnosis/requests/route.ts';
 import { addressName, containerTitle, onNode, taskName } from '../../../../diagnosis/words/names.ts';
-import { listOf } from '../../../../diagnosis/words/wording.ts';
+import { shortList } from '../../../../diagnosis/words/wording.ts';
 import { groupBy } from '../../../../lib/group-by.ts';
 import type { HopEnd } from '../../../../protocol/connection-view.ts';
 import type { FlowView } from '../../../../protocol/network-view.ts';
@@ -32,7 +32,7 @@ export const placedName = ({ container, machine }: HopEnd, { services }: Snapsho
 /** Several tasks of one service are counted. */
 export function proxyList(proxies: readonly HopEnd[], { services }: Snapshot): string {
   const shorten = shortener(services, 0);
-  return listOf(
+  return shortList(
     [...groupBy(proxies, ({ workload }) => workload.id).values()].map((own) => {
       const [count, service] = [own.length, shorten(own[0]!.workload.name)];
       return count > 1 ? t`${count} tasks of ${service}` : containerTitle(own[0]!, shorten);
@@ -42,7 +42,7 @@ export function proxyList(proxies: readonly HopEnd[], { services }: Snapshot): s
 
 /** `relay` ends with the container that answered. */
 export function relayText(relay: readonly HopEnd[], snapshot: Snapshot): string {
-  const proxies = listOf(relay.slice(0, -1).map((one) => placedName(one, snapshot)));
+  const proxies = shortList(relay.slice(0, -1).map((one) => placedName(one, snapshot)));
   return plural(relay.length - 1, {
     one: `The request went through the proxy ${proxies}.`,
     other: `The request went through the proxies ${proxies}.`,

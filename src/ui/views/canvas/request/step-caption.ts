@@ -13,7 +13,7 @@ import {
 import { routeOf } from '../../../../diagnosis/requests/route.ts';
 import { isIntroduced } from '../../../../diagnosis/words/introduced-terms.ts';
 import { containerTitle } from '../../../../diagnosis/words/names.ts';
-import { type CaptionText, duration, listOf, say } from '../../../../diagnosis/words/wording.ts';
+import { type CaptionText, captionLines, duration, shortList } from '../../../../diagnosis/words/wording.ts';
 import { numberText } from '../../../../lib/number-text.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { Hop } from '../../../../protocol/network-view.ts';
@@ -43,19 +43,19 @@ export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText
     case 'reply':
       return replyText(followed, sender, receiver);
     case 'handover':
-      return say(
+      return captionLines(
         t`${receiver} takes the item from ${sender}.`,
         hasWaited(followed)
           ? t`The item has waited in the queue for its turn.`
           : t`It was waiting for one, on a connection that it keeps open.`,
       );
     case 'poll':
-      return say(
+      return captionLines(
         t`${receiver} reads the change from ${sender}.`,
         t`It keeps repeating its query, and now gets a new answer.`,
       );
     case 'drop':
-      return { ...say(dropLead(followed, snapshot), reasonText(followed, snapshot)), isAlarming: true };
+      return { ...captionLines(dropLead(followed, snapshot), reasonText(followed, snapshot)), isAlarming: true };
     case 'recap':
       return recapText(followed, snapshot);
   }
@@ -98,7 +98,7 @@ function enterText(followed: Followed, snapshot: Snapshot): CaptionText {
     routeOf(snapshot, { ...exchange.flow, hops: step.hops }).via === 'mesh'
       ? t`The routing mesh opens a published port on every node.`
       : t`This port leads straight to one container, without the routing mesh.`;
-  return say(t`The request enters at ${node}, on port ${port}.`, retryText(followed) || mechanism);
+  return captionLines(t`The request enters at ${node}, on port ${port}.`, retryText(followed) || mechanism);
 }
 
 export function lookupText(caller: string, hop: Hop, snapshot: Snapshot): CaptionText {
@@ -110,11 +110,14 @@ export function lookupText(caller: string, hop: Hop, snapshot: Snapshot): Captio
       : answer.map((address) => ownedAddress(snapshot, address, machine)).join(', ');
   const lead = t`${caller} looks up the name ${name}.`;
   if (isVip && hop.answer!.length > 1)
-    return say(lead, t`Several services share that name, so Docker's DNS answers with ${addresses}.`);
-  if (isVip) return say(lead, t`Docker's DNS answers with ${addresses}, the service's virtual IP (VIP).`);
+    return captionLines(lead, t`Several services share that name, so Docker's DNS answers with ${addresses}.`);
+  if (isVip) return captionLines(lead, t`Docker's DNS answers with ${addresses}, the service's virtual IP (VIP).`);
   return hop.network === undefined
-    ? say(lead, t`It is no name of Docker's, so the host's DNS server answers: ${addresses}.`)
-    : say(lead, t`Docker's DNS answers without a virtual IP, with the address of each container: ${addresses}.`);
+    ? captionLines(lead, t`It is no name of Docker's, so the host's DNS server answers: ${addresses}.`)
+    : captionLines(
+        lead,
+        t`Docker's DNS answers without a virtual IP, with the address of each container: ${addresses}.`,
+      );
 }
 
 function balanceText(followed: Followed, task: string): CaptionText {
@@ -124,42 +127,42 @@ function balanceText(followed: Followed, task: string): CaptionText {
     one: 'It knows no other task that takes requests for this service.',
     other: 'It gives each new connection to the next of # tasks.',
   });
-  return say(t`The load balancer on ${node} picks ${task}.`, retryText(followed) || turns);
+  return captionLines(t`The load balancer on ${node} picks ${task}.`, retryText(followed) || turns);
 }
 
 function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
   const { step, exchange, story } = followed;
   const [sender, receiver] = endsOf(followed, snapshot);
   const { host } = exchange.flow.target;
-  if (step.receiver?.is === 'internet') return say(t`The request leaves the cluster for ${host}.`);
+  if (step.receiver?.is === 'internet') return captionLines(t`The request leaves the cluster for ${host}.`);
   if (step.receiver?.is === 'balancer')
-    return say(
+    return captionLines(
       t`The ping ends at the load balancer.`,
       t`It answers for the virtual IP, so this says nothing about the tasks.`,
     );
   const way = retryText(followed) || cpuText(exchange) || wayText(followed);
   if (step.exchange === 0)
-    return say(t`The request reaches ${receiver}.`, skipsBalancer(exchange) ? keptConnectionText() : '', way);
-  if (exchange.rule) return say(t`${sender} calls ${receiver}.`, ruleText(exchange.rule), way);
+    return captionLines(t`The request reaches ${receiver}.`, skipsBalancer(exchange) ? keptConnectionText() : '', way);
+  if (exchange.rule) return captionLines(t`${sender} calls ${receiver}.`, ruleText(exchange.rule), way);
   if (isInferred(exchange, snapshot))
-    return say(t`${sender} calls ${receiver}.`, t`This call is inferred from the service's definition.`, way);
+    return captionLines(t`${sender} calls ${receiver}.`, t`This call is inferred from the service's definition.`, way);
   const isDone = isAnswered(exchange) && !isRejected(exchange);
   const isTaken = story.exchanges.some(({ cause }) => cause === step.exchange);
   if (isDone && isPush(exchange) && (isTaken || hasOtherCaller(exchange, snapshot))) {
-    return say(
+    return captionLines(
       t`${sender} puts an item into a queue in ${receiver}.`,
       isTaken ? way : t`No worker was waiting for it.`,
     );
   }
   const isStored = isDone && (isWrite(exchange) || isPush(exchange)) && exchange.ended?.status === 0;
-  if (isStored) return say(t`${sender} writes to ${receiver}.`, way);
+  if (isStored) return captionLines(t`${sender} writes to ${receiver}.`, way);
   const before = story.steps[story.steps.indexOf(step) - 1];
   const isRepeated =
     before?.kind === 'send' &&
     before.receiver &&
     nameOfPlace(before.sender, snapshot) === sender &&
     nameOfPlace(before.receiver, snapshot) === receiver;
-  return say(isRepeated ? t`${sender} calls ${receiver} again.` : t`${sender} calls ${receiver}.`, way);
+  return captionLines(isRepeated ? t`${sender} calls ${receiver} again.` : t`${sender} calls ${receiver}.`, way);
 }
 
 const skipsBalancer = ({ reused, flow }: Exchange): boolean =>
@@ -226,32 +229,38 @@ function wayText({ step }: Followed): string {
 
 export function handshakeText({ certificate }: Handshake, server: string): CaptionText {
   const reason = certificate ? t`The client does not accept its certificate.` : t`It does not speak TLS on this port.`;
-  return { ...say(t`The TLS handshake with ${server} fails.`, reason), isAlarming: true };
+  return { ...captionLines(t`The TLS handshake with ${server} fails.`, reason), isAlarming: true };
 }
 
 export const notHttpText = (server: string): CaptionText => ({
-  ...say(t`${server} does not speak HTTP on this port.`, t`The network works, but this server needs its own client.`),
+  ...captionLines(
+    t`${server} does not speak HTTP on this port.`,
+    t`The network works, but this server needs its own client.`,
+  ),
   isAlarming: true,
 });
 
 function replyText({ step, exchange }: Followed, sender: string, receiver: string): CaptionText {
   if (failsHandshake(exchange)) return handshakeText(exchange.handshake!, sender);
   if (exchange.isNotHttp) return notHttpText(sender);
-  if (isProbe(exchange)) return say(t`${sender} accepted the connection.`, t`Its port is open.`);
+  if (isProbe(exchange)) return captionLines(t`${sender} accepted the connection.`, t`Its port is open.`);
   const answer = answerText(exchange);
   const back = step.exchange === 0 ? t`The reply takes the same way back.` : t`${receiver} gets this error.`;
   if (exchange.flow.isBadAnswer)
     return {
-      ...say(t`${sender} answers with ${answer}.`, t`That is not the page that the visitor expected.`),
+      ...captionLines(t`${sender} answers with ${answer}.`, t`That is not the page that the visitor expected.`),
       isAlarming: true,
     };
   if (isRejected(exchange))
     return {
-      ...say(exchange.ended?.status ? t`${sender} answers with ${answer}.` : t`${sender} answers with an error.`, back),
+      ...captionLines(
+        exchange.ended?.status ? t`${sender} answers with ${answer}.` : t`${sender} answers with an error.`,
+        back,
+      ),
       isAlarming: true,
     };
-  if (step.sender.is !== 'container') return say(back);
-  return say(exchange.ended?.status ? t`${sender} answers with ${answer}.` : t`${sender} answers.`, back);
+  if (step.sender.is !== 'container') return captionLines(back);
+  return captionLines(exchange.ended?.status ? t`${sender} answers with ${answer}.` : t`${sender} answers.`, back);
 }
 
 function dropLead(followed: Followed, snapshot: Snapshot): string {
@@ -284,7 +293,10 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   const failure = failed < 0 ? null : followedAt(story, failed);
   const reason = failure ? reasonText(failure, snapshot) : '';
   if (!ended || ended.failure)
-    return { ...say(flow.state === 'failed' ? t`The request failed.` : t`No answer yet.`, reason), isAlarming: true };
+    return {
+      ...captionLines(flow.state === 'failed' ? t`The request failed.` : t`No answer yet.`, reason),
+      isAlarming: true,
+    };
   if (request.kind === 'lookup') return stepCaption(followedAt(story, 0), snapshot);
   const { relay } = request;
   const first = server ? nameOfPlace(server, snapshot) : hostName(snapshot, flow);
@@ -300,11 +312,11 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
         ? badAnswerText(name)
         : t`${name} answered after ${took}.`;
   if (failure) {
-    const hosts = listOf([
+    const hosts = shortList([
       ...new Set(steps.filter(isFailure).map(({ exchange }) => hostName(snapshot, exchanges[exchange]!.flow))),
     ]);
     return {
-      ...say(lead, delayText(exchanges, 0, snapshot) || t`Calls that failed on the way: ${hosts}.`),
+      ...captionLines(lead, delayText(exchanges, 0, snapshot) || t`Calls that failed on the way: ${hosts}.`),
       isAlarming: true,
     };
   }
@@ -313,14 +325,14 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
       ? nameOfPlace(receiver, snapshot)
       : [],
   );
-  const others = listOf([...new Set(reached)].filter((one) => !relayed.includes(one)));
+  const others = shortList([...new Set(reached)].filter((one) => !relayed.includes(one)));
   const kept = skipsBalancer(request) ? keptConnectionText() : '';
   const rule = exchanges.findLast(({ cause, rule }) => cause === 0 && rule)?.rule;
   const rest =
     othersText(others, relay, rule, snapshot) ||
     (request.reused ? kept : routeText(snapshot, routeOf(snapshot, flow)).explanation);
   return {
-    ...say(lead, delayText(exchanges, 0, snapshot) || rest, isCut ? t`Further calls are not shown.` : ''),
+    ...captionLines(lead, delayText(exchanges, 0, snapshot) || rest, isCut ? t`Further calls are not shown.` : ''),
     isAlarming: isRejected(request),
   };
 }

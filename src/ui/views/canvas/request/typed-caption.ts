@@ -6,7 +6,7 @@ import { portOf } from '../../../../diagnosis/requests/names.ts';
 import { siteOf } from '../../../../diagnosis/requests/proxy-routes.ts';
 import { type Route, routeOf } from '../../../../diagnosis/requests/route.ts';
 import { containerTitle, onNode } from '../../../../diagnosis/words/names.ts';
-import { type CaptionText, listOf, say } from '../../../../diagnosis/words/wording.ts';
+import { type CaptionText, captionLines, shortList } from '../../../../diagnosis/words/wording.ts';
 import type { HopEnd } from '../../../../protocol/connection-view.ts';
 import { LOOKUP_FLOW, LOOP_FROM, type RequestRef, type TypedRequest } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
@@ -43,7 +43,10 @@ export function typedCaption(
   const isUnrouted = status === 404 || status === 503;
   const isKept = skipsBalancer && route.status === 'answered';
   return {
-    ...say(lead, (isUnrouted && otherSitesText(route, snapshot)) || (isKept ? keptConnectionText() : explanation)),
+    ...captionLines(
+      lead,
+      (isUnrouted && otherSitesText(route, snapshot)) || (isKept ? keptConnectionText() : explanation),
+    ),
     isAlarming: route.status === 'failed' || status >= 400,
   };
 }
@@ -55,7 +58,7 @@ function otherSitesText({ delivery }: Route, { machines }: Snapshot): string {
   const names = new Set(proxy?.routes?.filter((route) => route.port === port).map(siteOf));
   names.delete('');
   if (names.size === 0) return '';
-  const sites = listOf([...names]);
+  const sites = shortList([...names]);
   return plural(names.size, {
     one: `That is the proxy's own answer, and it has a route for ${sites}.`,
     other: `That is the proxy's own answer, and it has routes for ${sites}.`,
@@ -65,7 +68,7 @@ function otherSitesText({ delivery }: Route, { machines }: Snapshot): string {
 function relayedText(relay: readonly HopEnd[], status: number, snapshot: Snapshot): CaptionText {
   const [server, error] = [placedName(relay.at(-1)!, snapshot), String(status)];
   const lead = status >= 400 ? t`${server} answered with the error ${error}.` : answeredText(server);
-  return { ...say(lead, relayText(relay, snapshot)), isAlarming: status >= 400 };
+  return { ...captionLines(lead, relayText(relay, snapshot)), isAlarming: status >= 400 };
 }
 
 function spreadText(run: TypedRequest['run'], snapshot: Snapshot): CaptionText {
@@ -79,8 +82,11 @@ function spreadText(run: TypedRequest['run'], snapshot: Snapshot): CaptionText {
       return `${name}\u00a0×${times}`;
     })
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-  const spread = shares.length > MOST_NAMED ? listOf(shares) : shares.join(', ');
-  return { ...say(spreadLead(run, snapshot), t`Answers: ${spread}.`, sharingText(run)), isAlarming: failed > 0 };
+  const spread = shares.length > MOST_NAMED ? shortList(shares) : shares.join(', ');
+  return {
+    ...captionLines(spreadLead(run, snapshot), t`Answers: ${spread}.`, sharingText(run)),
+    isAlarming: failed > 0,
+  };
 }
 
 /** Behind a proxy, each request is balanced although the client keeps its connection. */

@@ -1,6 +1,6 @@
 /** The lines that a tile or a card gains while a drawing is asked for. */
 import { plural, t } from '@lingui/core/macro';
-import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
+import type { RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import { memorySize } from '../../../../diagnosis/words/wording.ts';
 import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
@@ -11,7 +11,7 @@ import { imageText, withShortDigest } from './registry.ts';
 const linesIf = (asked: string | undefined, icon: Detail['icon'], texts: readonly string[] = []): Detail[] =>
   asked === undefined ? [] : [...new Set(texts)].map((text) => ({ icon, text }));
 
-export function tileDetails(asked: AskedDrawings, host: MachineView, tile: Tile, task?: TaskView): Detail[] {
+export function tileDetails(asked: RequestedDrawings, host: MachineView, tile: Tile, task?: TaskView): Detail[] {
   const container = host.containers.find(({ id }) => id === tile.container);
   if (!container) return [];
   const limit = asked.limit === undefined ? [] : limitDetails(container, host);
@@ -59,7 +59,7 @@ export function desiredDetails({ storedServices }: MachineView): Detail[] {
   return [{ icon: 'volume', text: t`Desired state` }, ...services];
 }
 
-export function cardDetails(asked: AskedDrawings, machine: MachineView, snapshot: Snapshot): Detail[] {
+export function cardDetails(asked: RequestedDrawings, machine: MachineView, snapshot: Snapshot): Detail[] {
   const node = nodeWithId(snapshot, machine.nodeId);
   const images = linesIf(asked.registry, 'image', machine.builtImages?.map(imageText));
   if (!snapshot.cluster || !machine.role) return images;

@@ -3,7 +3,7 @@
  * comes or goes from one step to the next.
  */
 
-import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
+import type { RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import type { RequestStory } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { MOST_NODES } from '../../parts/columns/plan.ts';
@@ -18,7 +18,7 @@ export function followedModel(
   snapshot: Snapshot,
   { steps }: RequestStory,
   looks: ReadonlyMap<string, ServiceLook>,
-  asked: AskedDrawings = {},
+  asked: RequestedDrawings = {},
 ): OverviewModel {
   const hosts = hostsPassed(steps);
   const machines = snapshot.machines.filter(({ name }) => hosts.has(name));

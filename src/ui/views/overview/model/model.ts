@@ -3,7 +3,7 @@
  * stays equal from one heartbeat to the next and React has nothing to do.
  */
 
-import type { AskedDrawings, Drawing } from '../../../../course/format/page-parts.ts';
+import type { Drawing, RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
 import { isOfSession } from '../../../../protocol/highlight.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
@@ -93,7 +93,7 @@ export function overviewModel(
   shown: Shown,
   looks: ReadonlyMap<string, ServiceLook>,
   events: readonly TraceEvent[] = [],
-  asked: AskedDrawings = {},
+  asked: RequestedDrawings = {},
 ): OverviewModel {
   const { now, eventCount } = snapshot;
   const recent = eventsUpTo(

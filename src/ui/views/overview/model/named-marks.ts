@@ -1,7 +1,7 @@
 /** The picture has no legend. A mark is named while it is new, and whenever a lesson asks for it. */
 
 import { t } from '@lingui/core/macro';
-import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
+import type { RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import { isIntroduced } from '../../../../diagnosis/words/introduced-terms.ts';
 import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
@@ -15,7 +15,7 @@ export interface NamedMark {
 /** A scenario takes a part of this time to form, before anyone sees it. */
 const NEW_FOR: Micros = 35_000_000;
 
-export function namedMarks(snapshot: Snapshot, events: readonly TraceEvent[], asked: AskedDrawings): NamedMark[] {
+export function namedMarks(snapshot: Snapshot, events: readonly TraceEvent[], asked: RequestedDrawings): NamedMark[] {
   const { now, story, nodes, quorum } = snapshot;
   const phase = story?.phase.is ?? 'recap';
   const isNew = (first: TraceEvent['kind']): boolean =>

@@ -1,7 +1,7 @@
 /** The scheduler's latest verdict on each node, for as long as the tasks that it placed do not run yet. */
 
 import { plural, t } from '@lingui/core/macro';
-import { type DecidingRule, type Decision, decidingRule } from '../../../../diagnosis/facts/decision-figures.ts';
+import { type DecidingRule, type Decision, decidingRule } from '../../../../diagnosis/facts/decision-metrics.ts';
 import { rejectionText } from '../../../../diagnosis/words/reasons.ts';
 import type { RankedNode, RejectedNode } from '../../../../protocol/event-payloads.ts';
 import type { TraceEvent } from '../../../../protocol/events.ts';

@@ -1,5 +1,5 @@
 /** Reduces a cluster that is too large for columns to a few of its nodes. */
-import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
+import type { RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { type Frame, frameOf, type Space } from './frame.ts';
 import type { Shown } from './node-tiles.ts';
@@ -12,7 +12,7 @@ const EXCERPT = { column: 170, row: 80, least: 3 } as const;
 export const fittingFrame = (
   snapshot: Snapshot,
   { machines }: Shown,
-  asked: AskedDrawings,
+  asked: RequestedDrawings,
   space: Space,
 ): Frame | null => (machines.length <= MOST_NODES ? frameOf(columnPlan(snapshot, machines, asked), space) : null);
 

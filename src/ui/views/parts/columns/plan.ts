@@ -1,5 +1,5 @@
 /** Describes the nodes as columns. A view that passes this plan to `frameOf` has its nodes where the Overview has them. */
-import { type AskedDrawings, DRAWINGS, type Drawing } from '../../../../course/format/page-parts.ts';
+import { DRAWINGS, type Drawing, type RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { nodeOfMachine } from '../../../state/rows.ts';
 import { type Island, islandsOf } from '../../canvas/islands.ts';
@@ -47,7 +47,7 @@ export function cardNode(machine: MachineView, snapshot: Snapshot): Omit<ColumnN
   return { ...status, line: statusLine(status, belief !== null), belief, name, isManager, power };
 }
 
-export function columnPlan(snapshot: Snapshot, machines: readonly MachineView[], asked: AskedDrawings): ColumnPlan {
+export function columnPlan(snapshot: Snapshot, machines: readonly MachineView[], asked: RequestedDrawings): ColumnPlan {
   const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
   const shortNames = withoutSharedPrefix(machines.map(({ name }) => name));
   const islands = islandsOf(snapshot);

@@ -1,0 +1,127 @@
+/** Detects that a service or container from a lab sheet's command fails to start, although the command succeeded. */
+import { t } from '@lingui/core/macro';
+import type { Lack } from '../../../protocol/sheet-trial.ts';
+import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { missingDirectory } from './missing-dependencies.ts';
+import { asInlineCode } from './outcomes.ts';
+
+type ClusterState = Pick<Snapshot, 'now' | 'services' | 'tasks' | 'machines'>;
+
+const DEPLOYS = /\b(service (create|update|scale|rollback)|stack (deploy|up))\b/;
+const DETACHES = /\b(run|up)\b.* (-[a-z]*d[a-z]*|--detach)\b/s;
+const ROLLS_BACK = /service rollback|--rollback(?![\w-])/;
+/** A task or container that fails later than this, in microseconds, counts as having started. */
+const STARTUP_WINDOW = 60e6;
+/** A task that ends within this time has ended at once. It includes the restart delay and the pull of the image. */
+const SHORT_LIFETIME = 15e6;
+/** A crashing task runs briefly each time, so a task counts only after Docker's default monitoring period. */
+const MONITOR_PERIOD = 5e6;
+/** The exit codes after `docker stop` and `docker kill`. */
+const SIGNAL_EXIT_CODES = [137, 143];
+/** A daemon that starts again gives this code to the containers that it has lost. A program can exit with it too. */
+const LOST_EXIT_CODE = 255;
+
+const containersOf = ({ machines }: ClusterState): ContainerView[] => machines.flatMap(({ containers }) => containers);
+
+/** Returns the ids of the services and plain containers that a command has created or changed. */
+export function deployedBy(command: string, before: ClusterState, after: ClusterState): string[] {
+  const words = new Set(command.split(/[^\w.-]+/));
+  const known = new Set([...before.services, ...containersOf(before)].map(({ id }) => id));
+  const isMeant = ({ id, name, stack = '' }: ServiceView): boolean =>
+    !known.has(id) || words.has(name) || (stack !== '' && words.has(stack));
+  return [
+    ...(DEPLOYS.test(command) ? after.services.filter(isMeant) : []),
+    ...(DETACHES.test(command) ? containersOf(after).filter(({ id, taskId }) => !taskId && !known.has(id)) : []),
+  ].map(({ id }) => id);
+}
+
+export const objectExists = (id: string, cluster: ClusterState): boolean =>
+  [...cluster.services, ...containersOf(cluster)].some((one) => one.id === id);
+
+export interface StartProblem {
+  /** The id of the service or container. */
+  id: string;
+  /** Describes the problem. `error` replaces the task's own error, for example with a line of its log. */
+  reason(error?: string): string;
+  /** The command that prints the log, if a program has exited. */
+  logs?: string;
+  /** For a reader who sees the failure while it may still pass. */
+  advice?: string;
+  lack?: Lack | undefined;
+}
+
+/** Returns the first start problem among the objects with these `ids`, which the commands in `text` have deployed. */
+export function findStartProblem(
+  ids: readonly string[],
+  text: string,
+  cluster: ClusterState,
+): StartProblem | undefined {
+  for (const deployed of cluster.services.filter((one) => ids.includes(one.id))) {
+    const { id, name, mode, running, desired, updateStatus } = deployed;
+    const service = asInlineCode(name);
+    const state = updateStatus?.state ?? '';
+    if (state.startsWith('rollback') && !ROLLS_BACK.test(text))
+      return { id, reason: () => t`The update of ${service} has failed, and was rolled back.` };
+    const stableCount =
+      running - cluster.tasks.filter((task) => task.serviceId === id && hasJustStarted(task, cluster)).length;
+    const failed = stableCount < desired || state.endsWith('paused') ? failedStart(cluster.tasks, id) : undefined;
+    if (!failed && stableCount <= 0 && desired > 0 && !mode.endsWith('job') && keepsEnding(cluster.tasks, id))
+      return { id, reason: () => t`The tasks of ${service} end at once, and Swarm keeps replacing them.` };
+    if (!failed) continue;
+    const reason = (error = failed.err): string => {
+      const message = asInlineCode(error);
+      return t`The service ${service} does not start: ${message}`;
+    };
+    return {
+      id,
+      reason,
+      lack: missingDirectory(failed.err),
+      ...(failed.err.includes('non-zero exit') && {
+        logs: `docker service logs --raw --tail 20 ${id}`,
+        advice: adviceAfterExit(deployed),
+      }),
+    };
+  }
+  const exited = containersOf(cluster).find((one) => ids.includes(one.id) && hasExitedAtOnce(one));
+  if (!exited) return undefined;
+  const [container, status] = [asInlineCode(exited.name), exited.exitCode];
+  return { id: exited.id, reason: () => t`The container ${container} has exited at once, with status ${status}.` };
+}
+
+function adviceAfterExit({ name, left }: ServiceView): string {
+  const command = asInlineCode(`docker service logs ${name}`);
+  return left
+    ? t`${command} may show the cause.`
+    : t`Swarm keeps restarting it, which helps if it only waits for another service. ${command} may show the cause.`;
+}
+
+const hasJustStarted = ({ state, since }: TaskView, { now }: ClusterState): boolean =>
+  state === 'running' && now - since < MONITOR_PERIOD;
+
+function failedStart(tasks: readonly TaskView[], service: string): TaskView | undefined {
+  const failed = tasks.filter(
+    ({ serviceId, err, exitCode }) => serviceId === service && err !== '' && exitCode !== LOST_EXIT_CODE,
+  );
+  const latest = failed.toSorted((a, b) => b.createdAt - a.createdAt)[0];
+  if (!latest || SIGNAL_EXIT_CODES.includes(latest.exitCode ?? 0))
+    return latest?.err.includes('unhealthy') ? latest : undefined;
+  return latest.state !== 'failed' || latest.since - latest.createdAt < STARTUP_WINDOW ? latest : undefined;
+}
+
+/** Returns true if two tasks of one slot or node have ended at once. A single one is no failure. */
+function keepsEnding(tasks: readonly TaskView[], service: string): boolean {
+  const slots = tasks
+    .filter(
+      ({ serviceId, state, exitCode, since, createdAt }) =>
+        serviceId === service &&
+        (state === 'complete' || exitCode === LOST_EXIT_CODE) &&
+        since - createdAt < SHORT_LIFETIME,
+    )
+    .map(({ slot, machine }) => slot || machine);
+  return new Set(slots).size < slots.length;
+}
+
+const hasExitedAtOnce = ({ state, exitCode, startedAt, finishedAt }: ContainerView): boolean =>
+  state !== 'running' &&
+  ![0, ...SIGNAL_EXIT_CODES].includes(exitCode) &&
+  (finishedAt ?? 0) - (startedAt ?? 0) < STARTUP_WINDOW;

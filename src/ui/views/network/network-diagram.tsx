@@ -1,0 +1,122 @@
+/** Draws the Network view's nodes with their tasks and load balancers, and the numbered path of one request. */
+import type { JSX } from 'react';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { useCanFault } from '../../actions/quick-actions.ts';
+import type { Box } from '../../state/geometry.ts';
+import { serviceWithId } from '../../state/rows.ts';
+import { useMeasure } from '../canvas/measure.ts';
+import { Walls } from '../parts/columns/islands.tsx';
+import { Partition } from '../parts/columns/partition.tsx';
+import { PendingTray } from '../parts/columns/pending-tray.tsx';
+import { diagramHandlers } from '../parts/columns/pointer.ts';
+import { placeTray } from '../parts/columns/tray.ts';
+import { ZoneFrames } from '../parts/columns/zone-frames.tsx';
+import { LINE } from '../parts/sizes.ts';
+import FollowedRequest from '../parts/wiring/followed-request.tsx';
+import { NetworkLine, NetworkNames } from '../parts/wiring/networks.tsx';
+import { hostsPassed } from '../parts/wiring/parties.ts';
+import { portBox } from '../parts/wiring/port-boxes.ts';
+import { ClientLines } from '../parts/wiring/ports.tsx';
+import { Balancer } from './balancer.tsx';
+import { callsTo } from './direct-calls.ts';
+import type { Layout } from './layout.ts';
+import { NetworkCard, NetworkPort } from './network-card.tsx';
+import type { Subject } from './subject.ts';
+
+/** The tray of pending tasks stands `above` pixels over the cards, unless the controls, up to `from`, are there. */
+const TRAY = { above: 44, from: 30 } as const;
+
+interface Props {
+  snapshot: Snapshot;
+  layout: Layout;
+  subject: Subject;
+  zoom: number;
+  canSend: boolean;
+}
+
+export function NetworkDiagram({ snapshot, layout, subject, zoom, canSend }: Props): JSX.Element {
+  const measure = useMeasure();
+  const canKill = useCanFault();
+  const { drawn, source, serviceId } = subject;
+  const steps = drawn?.story.steps ?? [];
+  const passed = hostsPassed(steps);
+  const { width, height, title, isSideways, model: scene } = layout;
+  const cards = [...layout.cards.values()];
+  const trayTop = isSideways ? title.y : (layout.boxes[0]?.y ?? 0) - TRAY.above;
+  const tray = isSideways || trayTop >= TRAY.from ? placeTray(scene.pending, { ...title, y: trayTop }, measure) : null;
+  const sides = isSideways ? layout : { ...layout, laneTop: Math.min(TRAY.from + 2, trayTop + LINE) };
+  const isFollowed = source === 'followed';
+  const pickedOn = (node: string): ObjectRef | undefined => {
+    const { receiver } =
+      steps
+        .slice(0, (drawn?.index ?? 0) + 1)
+        .findLast(
+          ({ kind, way, network }) =>
+            kind !== 'reply' &&
+            network === scene.network &&
+            way.slice(1).some((one) => one.is === 'balancer' && one.machine === node),
+        ) ?? {};
+    return receiver?.is === 'container' ? receiver.ref : undefined;
+  };
+  const service = serviceWithId(snapshot, serviceId ?? null)?.name;
+  // The numbers of earlier requests would be taken for those of steps.
+  const calls = isFollowed ? [] : callsTo(snapshot, service, subject.route);
+  return (
+    <div
+      data-sideways={isSideways || undefined}
+      data-following={isFollowed || undefined}
+      className="overview"
+      style={{ width, height, zoom }}
+      {...diagramHandlers}
+    >
+      <Partition layout={sides} taken={tray ? [tray.box] : []} measure={measure} />
+      <ZoneFrames layout={sides} measure={measure} canKill={canKill} />
+      {cards.map((card) => (
+        <NetworkCard
+          key={card.node.name}
+          {...{ card, layout, calls, canKill }}
+          isFollowed={isFollowed}
+          hasAddress={source !== 'background' && passed.has(card.node.name)}
+        />
+      ))}
+      <svg role="presentation" width={width} height={height} fill="none" className="overview-lines">
+        <ClientLines layout={layout} />
+        {scene.networks.map((network) => (
+          <NetworkLine key={network.id} layout={layout} network={network} />
+        ))}
+        <Walls layout={sides} />
+      </svg>
+      <NetworkNames layout={layout} />
+      {cards.map(({ node: { name, balancer }, balancer: place }) => {
+        if (!balancer || !place) return null;
+        const picked = pickedOn(name);
+        const isBystander = drawn !== null && !picked;
+        return <Balancer key={name} {...{ balancer, picked, isBystander, measure }} box={place.box} />;
+      })}
+      {cards.flatMap((card) =>
+        card.ports.map((port) => (
+          <NetworkPort
+            key={`${card.node.name} ${port.numbers[0]}`}
+            {...{ card, port, canSend }}
+            isPassed={!isFollowed && port.numbers.some((number) => card.node.dialledPorts?.includes(number))}
+          />
+        )),
+      )}
+      {tray && <PendingTray tray={tray} subject={[]} />}
+      <FollowedRequest layout={layout} obstacles={textBoxes(layout)} atRest={drawn} />
+    </div>
+  );
+}
+
+/** Returns the boxes that hold text, which the request's numbers and label must not cover. */
+function textBoxes({ cards, names }: Layout): Box[] {
+  return [...cards.values()]
+    .flatMap(({ box, head, tiles, ports, balancer }) => [
+      ...[head.name, head.status, head.power].map((own) => ({ ...own, x: box.x + own.x, y: box.y + own.y })),
+      ...tiles.map((placed) => placed.box),
+      ...ports.map(portBox),
+      ...(balancer ? [balancer.box] : []),
+    ])
+    .concat(names);
+}

@@ -1,0 +1,128 @@
+/** Draws the Scheduler view's nodes, and above them the pending tasks and the arrow to the chosen node. */
+import { plural, t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { useCanFault } from '../../actions/quick-actions.ts';
+import { timeText } from '../../narration/time-text.ts';
+import { useDrawings } from '../../state/drawings.ts';
+import type { Box } from '../../state/geometry.ts';
+import { clipped, rulerOf } from '../canvas/fit-words.ts';
+import { boxStyle } from '../canvas/geometry.ts';
+import { within } from '../canvas/labels/place-labels.ts';
+import { useMeasure } from '../canvas/measure.ts';
+import { type Columns, shoresOf } from '../parts/columns/areas.ts';
+import { excerptSize, fittingFrame } from '../parts/columns/excerpt.ts';
+import { type Frame, frameOf, turned } from '../parts/columns/frame.ts';
+import { Walls } from '../parts/columns/islands.tsx';
+import type { Shown } from '../parts/columns/node-tiles.ts';
+import { Partition } from '../parts/columns/partition.tsx';
+import { PendingTray } from '../parts/columns/pending-tray.tsx';
+import { diagramHandlers } from '../parts/columns/pointer.ts';
+import { placeTray } from '../parts/columns/tray.ts';
+import type { StageSplit } from '../parts/columns/use-stage.ts';
+import { ZoneFrames } from '../parts/columns/zone-frames.tsx';
+import { LINE, SMALL_TYPE } from '../parts/sizes.ts';
+import { type Card, cardsOf } from './cards.ts';
+import { excerptOf, sceneOf } from './scene.ts';
+import { SchedulerCard } from './scheduler-card.tsx';
+import type { DecisionState } from './use-subject.ts';
+
+const LABEL_PADDING = 10;
+const ARROW_INSET = 12;
+
+interface Props {
+  snapshot: Snapshot;
+  shown: Shown;
+  state: DecisionState;
+  stage: StageSplit;
+  /** The width that the controls take of the picture's first line. */
+  controlsWidth: number;
+}
+
+export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth: corner }: Props): JSX.Element | null {
+  const { placement, subject, isOver } = state;
+  const canKill = useCanFault();
+  const measure = useMeasure();
+  const asked = useDrawings();
+  const space = { ...stage.picture, measure, clients: stage.isStacked ? 'below' : 'left' } as const;
+  const fits = fittingFrame(snapshot, shown, asked, space);
+  const drawn = fits ? shown : excerptOf(snapshot, shown, placement, excerptSize(space));
+  const hidden = shown.machines.length - drawn.machines.length;
+  const scene = sceneOf(snapshot, drawn, state, asked);
+  const frame = fits || frameOf(scene, { ...space, inset: space.width < 520 ? LINE : 0 });
+  if (!frame) return null;
+
+  const cards = cardsOf(scene, frame, measure);
+  const target = subject?.stage === 'assign' ? cards.find(({ node }) => node.name === placement?.chosen) : undefined;
+  const line = { ...frame.title, w: frame.width - corner / stage.zoom - frame.title.x - LABEL_PADDING };
+  const task = placement?.task ?? '';
+  const time = timeText(subject?.decision.at ?? 0, 0);
+  const ruler = rulerOf(measure, SMALL_TYPE, 700);
+  const text = clipped(
+    isOver ? [t`${task} was assigned at ${time}`, t`${task} at ${time}`, task] : [t`Assign ${task}`, task],
+    line.w / (scene.pending.length > 0 ? 2 : 1) - 2 * LABEL_PADDING,
+    ruler,
+    'end',
+  );
+  const layout = { ...frame, model: scene };
+  const w = target ? Math.ceil(ruler(text)) + 2 * LABEL_PADDING : 0;
+  const { label, hasArrow } = placeLabel(layout, { ...line, x: frame.isSideways ? 2 : line.x, w }, target);
+  const tray = placeTray(scene.pending, { ...line, x: line.x + w, w: line.w - w }, measure);
+  return (
+    <div
+      className="sched-picture"
+      style={{ width: frame.width, height: frame.height, zoom: stage.zoom }}
+      {...diagramHandlers}
+    >
+      <Partition layout={layout} taken={tray ? [label, tray.box] : [label]} measure={measure} />
+      <ZoneFrames layout={layout} measure={measure} canKill={canKill} />
+      <svg aria-hidden="true" width={frame.width} height={frame.height}>
+        <Walls layout={layout} />
+        {target && hasArrow && <path d={arrowPath(frame, label, target)} />}
+      </svg>
+      {target && (
+        <p className="sched-assignment" data-over={isOver || undefined} style={boxStyle(label)}>
+          {text}
+        </p>
+      )}
+      {tray && <PendingTray tray={tray} subject={scene.subject} />}
+      {cards.map((card) => (
+        <SchedulerCard key={card.node.name} card={card} scene={scene} canKill={canKill} />
+      ))}
+      {hidden > 0 && (
+        <p className="absolute inset-x-0 bottom-1 text-center text-t2">
+          {plural(hidden, { one: '# more node is not shown.', other: '# more nodes are not shown.' })}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/**
+ * Places the label of the assignment above its target, because an arrow from above another node would seem to come from
+ * that one. Without space for a second line, it stays at the start of the first, and has no arrow across a partition.
+ */
+function placeLabel(layout: Columns, usual: Box, target: Card | undefined): { label: Box; hasArrow: boolean } {
+  if (!target) return { label: usual, hasArrow: false };
+  const sides = shoresOf(layout);
+  const side = sides.find(({ island }) => island === target.node.island);
+  const bounds = side?.box ?? { x: usual.x, y: 0, w: layout.width - usual.x - LABEL_PADDING, h: layout.height };
+  const label = within({ ...usual, x: target.box.x + target.head.badge.x - ARROW_INSET, y: usual.h + 2 }, bounds);
+  const fits = !layout.isSideways && label.w < bounds.w && target.box.y >= 3 * usual.h;
+  return { label: fits ? label : usual, hasArrow: fits || side === sides[0] };
+}
+
+/** The arrow ends at the node's badge, where messages arrive. */
+function arrowPath(frame: Frame, label: Box, { box, head: { badge } }: Card): string {
+  const top = turned(frame, { ...badge, x: box.x + badge.x, y: box.y + badge.y });
+  const [x, y] = [top.x + top.w / 2, top.y - 3];
+  const at = (x: number, y: number): string => {
+    const point = turned(frame, { x, y });
+    return `${point.x} ${point.y}`;
+  };
+  const start = label.y + label.h;
+  const from = x < label.x + label.w - 8 ? x : label.x + top.w / 2 + ARROW_INSET;
+  const turn = Math.min(y - 8, (start + y) / 2);
+  const way = frame.isSideways ? `M${label.x + 8} ${start}V${x}` : `M${from} ${Math.min(start, turn)}V${turn}H${x}`;
+  return `${way}L${at(x, y)}M${at(x - 5, y - 6)}L${at(x, y)}L${at(x + 5, y - 6)}`;
+}
