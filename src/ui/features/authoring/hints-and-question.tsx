@@ -1,4 +1,4 @@
-/** The lesson editor's fields for hints and for the prediction question. */
+/** The lesson editor's fields for a step's hints, and for the question that asks the learner to predict a result. */
 import { t } from '@lingui/core/macro';
 import { Trash2 } from 'lucide-react';
 import type { Hint, Prediction } from '../../../course/format/lesson.ts';
@@ -9,7 +9,7 @@ import { CheckField, Labelled, wideField } from '../../player/controls/editor-fi
 import { stepOf } from '../../player/store/lesson-store.ts';
 import { addHint, changeStep, useRecorder } from './lesson-recorder.ts';
 
-/** The author makes a mistake while recording, and can then select it as the condition of a hint. */
+/** Edits the hints. The author makes a mistake while recording, and then selects it as a hint's condition. */
 export function Hints() {
   const hints = useRecorder(stepOf)?.hints ?? [];
   const proposed = useRecorder((state) => state.proposed);

@@ -1,4 +1,4 @@
-/** Edits a lesson's title, texts and goals, step by step, in the column in which it will be shown. */
+/** The form in which an author edits a lesson's title, texts and goals, one step at a time, in the lesson panel. */
 import { t } from '@lingui/core/macro';
 import { FileText, Trash2 } from 'lucide-react';
 import { useState } from 'react';

@@ -1,6 +1,6 @@
 /**
- * Records a lesson. Commands and faults become buttons of the current step, and changes since the step began are proposed as
- * goals. Every edit is saved at once.
+ * The store of the lesson editor, which saves every edit at once. While it records, the author's commands and faults
+ * become buttons of the current step (`[node1: docker ps]`, `[!fault]`), and cluster changes become proposed goals.
  */
 
 import { t } from '@lingui/core/macro';
@@ -38,7 +38,7 @@ interface RecorderState {
   /** Null while no lesson is being edited. */
   lesson: Lesson | null;
   stepIndex: number;
-  /** Actions are added to the current step. */
+  /** While this is true, the author's actions are added to the current step. */
   isRecording: boolean;
   /** The proposed goals, including those that were unticked. */
   proposed: readonly Goal[];
@@ -65,7 +65,7 @@ const set = useRecorder.setState;
 /** The snapshot at the start of the step, and the commands run since. */
 let before: Snapshot | null = null;
 let commands: string[] = [];
-/** The count of `raftHold` at the newest moment. */
+/** The number of manual Raft moves (`raftHold.moves`) in the latest snapshot. It drops when the author undoes one. */
 let heldMoves = 0;
 let isLastMoveFault = true;
 
@@ -139,7 +139,7 @@ export function closeRecorder(): void {
   closeGuide();
 }
 
-/** Takes the lesson from its beginning, as a learner would. */
+/** Closes the editor and starts the lesson as a learner would. */
 export async function tryLesson(): Promise<void> {
   const { lesson } = get();
   if (!lesson) return;
@@ -178,7 +178,7 @@ export function goToStep(index: number): void {
   beginStep();
 }
 
-/** If no goal waits for the effects of the last action, a wait button is added. */
+/** Ends the step with a wait button, unless it has a goal that waits for the effects of the last action. */
 function keepLastWait(): void {
   const { lesson, stepIndex, isRecording } = get();
   const step = lesson?.steps[stepIndex];
@@ -239,7 +239,7 @@ function record(text: string | null, what: string, waited: number): void {
   changeStep({ text: withButton([...paragraphs, ...(waited > 0 ? [`[wait ${waited}]`] : [])], text) });
 }
 
-/** Dragging a slider changes one link many times, so only its final value is kept. */
+/** Appends a button. Dragging a slider changes one link many times, so those buttons are merged into one. */
 function withButton(paragraphs: readonly string[], text: string): string[] {
   const link = /^!link-quality \S+ \S+ /.exec(text)?.[0];
   const first = paragraphs.findLastIndex((paragraph) => !paragraph.startsWith('[!link-quality ')) + 1;
@@ -250,8 +250,6 @@ function withButton(paragraphs: readonly string[], text: string): string[] {
   return paragraphs.with(at, `[!${merged}]`);
 }
 
-// --- waits ------------------------------------------------------------------------------------------------------------------
-
 /** The virtual times at which the last action and its effects ended. */
 let wait: Wait = { since: 0, until: 0 };
 
@@ -260,7 +258,7 @@ function beginWait(): void {
   wait = { since: now, until: now };
 }
 
-/** Records the wait before the next action. */
+/** Returns the seconds to wait before the next action, and starts measuring the next wait. */
 function takeWait(): number {
   const waited = waitedSeconds(wait);
   beginWait();
@@ -283,7 +281,7 @@ async function withoutTokens(command: string): Promise<string> {
 /** Keeps recorded commands in the order in which they ran. */
 let written: Promise<void> = Promise.resolve();
 
-/** Another lesson may have taken the place of the editor. */
+/** Also checks that the editor is still shown, because another lesson may have replaced it. */
 const isRecordingNow = (): boolean => get().isRecording && useGuide.getState().editingLesson;
 
 onCommandRun((host, command) => {
@@ -317,13 +315,12 @@ function dropUndoneMoves({ raftHold }: Snapshot): void {
   changeStep({ text: text.filter((_, at) => !buttons.includes(at)) });
 }
 
-/** The interval at which goals are proposed. */
 const PROPOSE_MS = 400;
 
 const updateProposals = throttled((now: Snapshot) => {
   if (!before || !isRecordingNow()) return;
   const { proposed } = get();
-  // After a jump back in time, changes are measured from that moment.
+  // After a jump back in time, changes are measured from the new time.
   if (now.eventCount < before.eventCount) before = now;
   const goals = proposeGoals(before, now, commands);
   if (JSON.stringify(goals) !== JSON.stringify(proposed)) set({ proposed: goals });

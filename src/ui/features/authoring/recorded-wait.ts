@@ -1,4 +1,4 @@
-/** Derives the wait between two recorded actions from events, which do not depend on the computer's speed as snapshots do. */
+/** Computes the wait between two recorded actions from events, which do not depend on the computer's speed. */
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 
 /** The time from the end of the last action to its last effect. */

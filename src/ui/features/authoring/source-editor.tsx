@@ -1,4 +1,4 @@
-/** Edits a lesson's Markdown. Each change is saved and checked at once, and a mistake leads to its line. */
+/** Edits a lesson's Markdown. Each change is saved and validated at once, and the line of an error is marked. */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useMemo, useRef, useState } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
@@ -9,7 +9,7 @@ import { saveAsFile } from '../../player/store/lesson-files.ts';
 import { draftProblem, useUserLessons } from '../../player/store/user-lessons.ts';
 import { changeSource, closeRecorder, tryLesson } from './lesson-recorder.ts';
 
-/** The text area and the numbered copy beneath it must wrap alike. */
+/** The text area lies over an invisible copy of its text that carries the line numbers, so both must wrap alike. */
 const wrapping = 'font-mono text-small leading-5 whitespace-pre-wrap wrap-anywhere';
 
 export function SourceEditor({

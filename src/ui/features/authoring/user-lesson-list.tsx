@@ -1,4 +1,4 @@
-/** Lists the user's own lessons: to take them in Learn, and to make, edit and share them in Teach. */
+/** Lists the lessons that the user has written or imported, in the Learn dialog and in the Teach dialog. */
 import { t } from '@lingui/core/macro';
 import { Download, Pencil, Trash2 } from 'lucide-react';
 import { type FormEvent, type JSX, type ReactNode, useId, useState } from 'react';
@@ -22,7 +22,7 @@ import {
 } from '../../player/store/user-lessons.ts';
 import { editMarkdown, editUserLesson, recordLesson } from './lesson-recorder.ts';
 
-/** The list in Learn. */
+/** The list in the Learn dialog, which omits lessons that a student is taking as an assignment. */
 export function LessonsToTake(): JSX.Element {
   const own = useUserLessons((state) => state.lessons);
   // A student who continued here would do work that is not handed in.
@@ -32,7 +32,7 @@ export function LessonsToTake(): JSX.Element {
   return <UserLessonList lessons={own.filter((lesson) => !assigned.includes(lesson))} />;
 }
 
-/** The list in Teach. */
+/** The list in the Teach dialog, with buttons to present, share, edit and save each lesson. */
 export function LessonsToEdit({
   onPresent,
   onShare,
@@ -141,7 +141,7 @@ function UserLesson(props: { lesson: Lesson; onRemoved: (lesson: Lesson) => void
 }
 
 const here = 'here';
-/** Begins the value of a lesson to copy, since a lesson and a scenario can have the same name. */
+/** Prefixes the option of a lesson to copy, since a lesson and a scenario can have the same name. */
 const COPY = 'copy:';
 
 function RecordForm() {
