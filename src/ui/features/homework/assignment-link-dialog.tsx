@@ -14,7 +14,7 @@ import { closeDialog, openDialog } from '../../state/dialog.ts';
 import { assignmentInUrl, urlWithoutAssignment } from '../../state/requested-session.ts';
 import { openFromAddress } from './linked-lesson.ts';
 
-/** A reload then continues the student's work, and the same link can be pasted again. */
+/** Removes the link from the URL, so that a reload continues the work and the same link can be pasted again. */
 function forgetLink(): void {
   history.replaceState(history.state, '', urlWithoutAssignment(location.href));
 }

@@ -1,4 +1,4 @@
-/** Writes a student's result file. */
+/** Writes and downloads the result file that a student hands in for an assignment. */
 import { slugOf } from '../../../course/grading/assignment-file.ts';
 import { writeResult } from '../../../course/grading/result.ts';
 import { downloadText } from '../../components/download.ts';
@@ -9,7 +9,7 @@ import { assignedItem } from '../../player/play/take-item.ts';
 
 export interface HandedIn {
   file: string;
-  /** The reason why the unsolved challenges could not be replayed first. */
+  /** Why the unsolved challenges (graded exercises) could not be replayed first, or null if they were. */
   failure: string | null;
 }
 
@@ -45,7 +45,7 @@ export async function handIn({ assignment: { id: assignmentId }, ...given }: Hom
   return { file, failure };
 }
 
-/** The teacher's replay can find goals met that the page has missed, as it does across a reload. They count here too. */
+/** Replays unsolved challenges as the teacher will, since a replay can find goals met that the page has missed. */
 async function judgeUnsolved(homework: Homework | undefined): Promise<null> {
   if (!homework) return null;
   for (const item of readableItems(homework.assignment)) {

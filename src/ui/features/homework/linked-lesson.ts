@@ -1,6 +1,6 @@
 /**
- * A plain lesson at an address is taken like one of the user's own. It is received as an assignment too, which remembers
- * its source and lets the student hand it in.
+ * Opens a lesson or assignment that was fetched from a URL. A single lesson is stored as a user lesson. It is also
+ * registered as an assignment, which remembers its source and lets the student hand it in.
  */
 
 import { t } from '@lingui/core/macro';
@@ -15,7 +15,7 @@ import { useLesson } from '../../player/store/lesson-store.ts';
 import { addUserLesson, copyAmong, saveUserLesson, useUserLessons } from '../../player/store/user-lessons.ts';
 import { showActivityNote, useActivity } from '../../state/activity/activity.ts';
 
-/** Starts a plain lesson, unless somebody takes it as homework in this browser. Anything else is shown as an assignment. */
+/** Starts a single lesson, unless a student here takes it as homework. Anything else opens as an assignment. */
 export async function openFromAddress(assignment: Assignment, origin: string): Promise<void> {
   const lesson = plainLessonOf(assignment);
   const known = homeworkOf(useHomework.getState(), assignment.id);

@@ -29,7 +29,7 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
   const { assignment, id, name, others } = homework;
   const input = useRef<HTMLInputElement>(null);
   const question = useRef<HTMLParagraphElement>(null);
-  // The button that has changed the student or the name is gone.
+  // Restores the focus after the button that changed the student or the name has disappeared.
   useEffect(() => {
     if (document.activeElement === document.body) input.current?.focus();
   });
@@ -55,7 +55,7 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
     setDraft(null);
     nameStudent(assignment.id, id, entered);
   };
-  // Enter never gives one student's work to another name, and leaves the choice open if that may be a correction.
+  // Enter never reassigns one student's work. If the new name may be a typo correction, the student must choose.
   const save = (): void => {
     if (mayBeTypo) question.current?.focus();
     else if (leavesWork || earlier) void changeTo(entered);

@@ -1,4 +1,4 @@
-/** Edits an assignment. Each edit is saved at once and can be undone. One that affects work already handed out is confirmed first. */
+/** Edits an assignment. Edits are saved at once and can be undone. Those that affect students' work ask first. */
 import { plural, t } from '@lingui/core/macro';
 import { ArrowDown, ArrowUp, Trash2, Undo2 } from 'lucide-react';
 import { type JSX, useState } from 'react';

@@ -20,7 +20,7 @@ export function newAssignment(title: string, items: readonly AssignmentItem[] = 
   return { id: `${slugOf(title)}-${letters.join('')}`, title, predictions: 'unscored', items };
 }
 
-/** Returns the item for a lesson of the course or an own lesson as it is now. A lesson with a mistake has none. */
+/** Returns an item with the current source of a built-in or user lesson, or undefined if it has errors. */
 export function currentItem(id: string, ownLessons: readonly Lesson[]): AssignmentItem | undefined {
   const own = ownLessons.find((lesson) => lesson.id === id && draftProblem(lesson) === null);
   // An assignment's file changes line ends in this way, and its items must compare equal afterwards.
@@ -30,13 +30,13 @@ export function currentItem(id: string, ownLessons: readonly Lesson[]): Assignme
   return source === undefined ? undefined : { id, source };
 }
 
-/** Returns the lesson's present version if the item holds another. */
+/** Returns the item with its lesson's current source, or undefined if it is up to date. */
 export function updateOf(item: AssignmentItem, ownLessons: readonly Lesson[]): AssignmentItem | undefined {
   const current = currentItem(item.id, ownLessons);
   return current?.source === item.source ? undefined : current;
 }
 
-/** Reads an incident's id, its number or a link to it. The item's id does not name the fault. */
+/** Parses the id, number or link of an incident (a troubleshooting exercise). The item's id hides the fault. */
 export function incidentItem(typed: string): AssignmentItem | undefined {
   const incident = incidentWithId(/incident-[\w-]+/.exec(typed)?.[0] ?? `incident-${typed.trim()}`);
   return incident && { id: incident.id };
@@ -50,7 +50,7 @@ export function withSources(assignment: Assignment): Assignment {
 
 export type ItemFacts = { title: string } & ({ lesson: Lesson } | { lesson?: never; failure: string });
 
-/** The item that was read last, by id. The editor asks for every item on each keystroke. */
+/** Caches each item's parsed lesson by id, because the editor asks for every item on each keystroke. */
 const known = new Map<string, { source: string | undefined; facts: ItemFacts }>();
 
 export function factsOf(item: AssignmentItem): ItemFacts {
@@ -78,16 +78,11 @@ function readFacts(item: AssignmentItem): ItemFacts {
 /** Says what the edit does to students who have the earlier items. Their order does not matter. */
 export function editWarnings(before: readonly AssignmentItem[], after: readonly AssignmentItem[]): string[] {
   const removed = before.filter(({ id }) => !after.some((item) => item.id === id)).map(factsOf);
-  return [
-    ...removed.map(({ title }) => t`Work on “${title}” will no longer count.`),
-    ...after.flatMap(
-      (item) =>
-        itemWarning(
-          before.find(({ id }) => id === item.id),
-          item,
-        ) ?? [],
-    ),
-  ];
+  const changeWarnings = after.flatMap((item) => {
+    const previous = before.find(({ id }) => id === item.id);
+    return itemWarning(previous, item) ?? [];
+  });
+  return [...removed.map(({ title }) => t`Work on “${title}” will no longer count.`), ...changeWarnings];
 }
 
 function itemWarning(before: AssignmentItem | undefined, after: AssignmentItem): string | null {

@@ -1,4 +1,4 @@
-/** Offers what can be added to an assignment: lessons and tests of the course, own lessons and incidents. */
+/** The controls that add an item to an assignment: a built-in or user lesson, or a troubleshooting exercise. */
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useState } from 'react';
 import type { AssignmentItem } from '../../../../course/grading/assignment.ts';

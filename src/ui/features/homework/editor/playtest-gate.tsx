@@ -1,4 +1,4 @@
-/** Withholds the ways to share an assignment until its own lessons have been played without a problem, or the teacher insists. */
+/** Hides the sharing controls until the teacher's own lessons pass an automatic playtest, or the teacher insists. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useCallback, useState } from 'react';
 import type { Assignment } from '../../../../course/grading/assignment.ts';

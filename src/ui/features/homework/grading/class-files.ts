@@ -1,5 +1,5 @@
 /**
- * Sorts the added files into results, assignments and the rest, and finds the teacher's copy of the assignment. That copy
+ * Classifies the files that a teacher adds for grading, and finds the teacher's copy of the assignment. That copy
  * decides every score. A student can hand in an assignment file too, so one from a folder or a zip is only offered.
  */
 import { t } from '@lingui/core/macro';
@@ -46,11 +46,8 @@ export async function addFiles(
     const copies = files.filter((one): one is Copy => 'assignment' in one && !('text' in one));
     const id = get().copy?.assignment.id ?? namedAssignment(get().results)?.id;
     if (mayBeAnotherClass && !results.some(({ assignment }) => assignment.id === id)) clearClass();
-    addClassFiles(
-      results,
-      copies,
-      files.filter((one) => 'reason' in one),
-    );
+    const unusable = files.filter((one) => 'reason' in one);
+    addClassFiles(results, copies, unusable);
     const copy = get().copy ? undefined : trustedCopy(copies);
     if (copy) gradeAgainst(copy);
   });
@@ -66,7 +63,7 @@ export async function chooseCopyFile(chosen: readonly ChosenFile[]): Promise<voi
   });
 }
 
-/** All results are graded again, unless the copy has the same content as the one in use. */
+/** Grades all results against this copy, unless it has the same content as the one in use. */
 export function gradeAgainst(copy: Copy): void {
   const present = get().copy;
   if (present && isSameCopy(present, copy)) return;
@@ -96,6 +93,7 @@ export function unusedCopies({ copy, foundCopies }: Pick<ClassResults, 'copy' | 
     }));
 }
 
+/** Returns a copy that needs no confirmation: one stored in this browser, or a single file outside any folder. */
 function trustedCopy(added: readonly Copy[]): Copy | undefined {
   const id = namedAssignment(get().results)?.id;
   const own = useOwnAssignments.getState().assignments.find((assignment) => assignment.id === id);

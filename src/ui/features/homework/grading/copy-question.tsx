@@ -1,4 +1,4 @@
-/** Asks for the teacher's copy of the assignment, which no result can supply. */
+/** Asks the teacher which copy of the assignment to grade against. A student's result is never trusted for that. */
 import { t } from '@lingui/core/macro';
 import { FileText } from 'lucide-react';
 import type { JSX } from 'react';

@@ -1,4 +1,4 @@
-/** Recognises results among the files that are opened, also in a zip, without loading the course. */
+/** Detects students' result files among opened files, also in a zip, without loading the grading code. */
 
 import { unpackFiles } from '../../../../course/grading/unpack.ts';
 import { recognise } from '../../../../course/opening/recognise.ts';
@@ -7,7 +7,7 @@ import { retrying } from '../../../../lib/retry.ts';
 import type { ChosenFile } from '../../../components/chosen-files.ts';
 import { openDialog } from '../../../state/dialog.ts';
 
-/** The mark is the first field of a result. */
+/** The field that identifies a result file comes first, so this many bytes are enough. */
 const HEAD_BYTES = 100;
 
 export async function openResults(files: readonly ChosenFile[]): Promise<void> {

@@ -1,4 +1,4 @@
-/** The questions and goals that most students missed. */
+/** The card of the class results that lists the questions and goals that most students missed. */
 import { plural, t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import { type JSX, useId, useMemo, useState } from 'react';

@@ -1,4 +1,4 @@
-/** The words in which the class results describe a grade. */
+/** Formats grades, help and lesson texts for the class results. */
 
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
@@ -43,7 +43,7 @@ export function Phrase({ text }: { text: string | Text }): JSX.Element[] {
   );
 }
 
-/** Renders a step's question after the paragraph before it, without which "What happens next?" would say nothing. */
+/** Renders a step's question with the paragraph before it, without which "What happens next?" would be unclear. */
 export function QuestionText({ step }: { step: Step }): JSX.Element {
   const blocks = blocksOf(step);
   const situation = blocks[blocks.findIndex(({ kind }) => kind === 'question') - 1];

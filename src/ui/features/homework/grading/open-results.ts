@@ -5,7 +5,7 @@ import { openDialog } from '../../../state/dialog.ts';
 import { gradeAgainst } from './class-files.ts';
 import { clearClass, useClassResults } from './results-store.ts';
 
-/** The results that are there stay, unless they were added for another assignment. */
+/** Keeps the results that are already loaded, unless they were added for another assignment. */
 export function openClassResults(assignment?: Assignment): void {
   const { copy, results } = useClassResults.getState();
   const ids = copy ? [copy.assignment.id] : results.map((result) => result.assignment.id);

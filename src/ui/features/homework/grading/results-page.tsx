@@ -1,4 +1,4 @@
-/** The class results. The page covers the whole window, and takes every file that is dropped on it. */
+/** The full-window page on which a teacher grades a class's result files. It accepts files dropped anywhere. */
 import { plural, t } from '@lingui/core/macro';
 import { Files, FolderOpen, X } from 'lucide-react';
 import { type DragEvent, type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
@@ -21,7 +21,7 @@ import { RosterView } from './roster-view.tsx';
 import { useGrading } from './use-grading.ts';
 import { useWatchedRun } from './watch-run.ts';
 
-/** The teacher returns from a student's run to the same place. */
+/** Restores the scroll position when the teacher returns from watching a student's run. */
 let scrollTop = 0;
 
 const addChosen = (files: ChosenFile[]): void => void addFiles(Promise.resolve(files));
@@ -218,7 +218,7 @@ function Limits(): JSX.Element {
   );
 }
 
-/** These stay in view wherever the page is scrolled to. */
+/** Shows status and error messages at the bottom, outside the scrolling area. */
 function Alerts(): JSX.Element {
   const failure = useClassResults((state) => state.failure);
   const name = useWatchedRun(({ opening }) => opening?.result.name);

@@ -1,4 +1,4 @@
-/** The class that is being graded. It lasts as long as the tab, and is never stored, because it holds students' names. */
+/** The store for the class that is being graded. It is never persisted, because it holds students' names. */
 import { create } from 'zustand';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
 import type { GradedResult, MarkingScheme, RejectedFile } from '../../../../course/grading/roster.ts';
@@ -8,14 +8,14 @@ import type { Sorting } from './roster-order.ts';
 export interface ResultFile {
   file: string;
   text: string;
-  /** As the result states it. It serves only to look for the teacher's copy. */
+  /** The assignment that the file claims to belong to. It is only used to find the teacher's copy. */
   assignment: Pick<Assignment, 'id' | 'title'>;
 }
 
 /** An assignment that the results could be graded against. */
 export interface Copy {
   assignment: Assignment;
-  /** Null for one of the teacher's own, in this browser. */
+  /** The file name, or null if the teacher's assignment is stored in this browser. */
   file: string | null;
 }
 
@@ -26,7 +26,7 @@ export interface ClassResults {
   results: readonly ResultFile[];
   /** The files that are neither results nor assignments. */
   unusable: readonly RejectedFile[];
-  /** The outcomes of the first of `results`, in their order. The others are waiting. */
+  /** `graded[i]` is the outcome of `results[i]`. The remaining results are waiting. */
   graded: readonly (GradedResult | RejectedFile)[];
   /** The number of drops that are being read. */
   reading: number;
@@ -73,19 +73,17 @@ export function addClassFiles(
   copies: readonly Copy[],
   unusable: readonly RejectedFile[],
 ): void {
-  const isUsable = ({ file }: RejectedFile): boolean => [...results, ...copies].some((one) => one.file === file);
+  const isStillUnusable = ({ file }: RejectedFile): boolean =>
+    ![...results, ...copies].some((one) => one.file === file);
   set((state) => ({
     results: [...state.results, ...results.filter((one) => !state.results.some((old) => isSameFile(old, one)))],
     foundCopies: replacingByName(state.foundCopies, copies),
-    unusable: replacingByName(
-      state.unusable.filter((old) => !isUsable(old)),
-      unusable,
-    ),
+    unusable: replacingByName(state.unusable.filter(isStillUnusable), unusable),
     isStopped: false,
   }));
 }
 
-/** A folder that is added again, after a late student's file has arrived, adds only that file. */
+/** Detects duplicates, so that adding a folder again adds only its new files. */
 const isSameFile = (a: ResultFile, b: ResultFile): boolean => a.file === b.file && a.text === b.text;
 
 function replacingByName<One extends { file: string | null }>(old: readonly One[], added: readonly One[]): One[] {

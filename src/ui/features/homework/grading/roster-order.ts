@@ -1,4 +1,4 @@
-/** Sorts the roster by one of its columns. */
+/** Sorts the roster, the table of students in the class results, by one of its columns. */
 import type { Roster } from '../../../../course/grading/roster.ts';
 import { countsOf } from '../../../../course/grading/roster-table.ts';
 
@@ -10,7 +10,7 @@ export interface Sorting {
   isDescending: boolean;
 }
 
-/** One Show me is more help than any number of hints, and one warning is worse than any number of notes. */
+/** One shown solution outweighs any number of hints, and one warning any number of notes. */
 const OUTWEIGHS = 1000;
 
 const keys: Record<Column, (row: Row, position: number) => number> = {
@@ -30,7 +30,7 @@ export function sortedRows(rows: readonly Row[], { column, isDescending }: Sorti
     .map(({ row }) => row);
 }
 
-/** A new column begins with the students who need attention. The same column is reversed. */
+/** Reverses the current column, or sorts a new one so that students who need attention come first. */
 export function sortingAfterClick(present: Sorting, column: Column): Sorting {
   const isDescending = present.column === column ? !present.isDescending : column === 'help' || column === 'check';
   return { column, isDescending };

@@ -1,4 +1,4 @@
-/** One student's work, item by item: the answers, the goals and the commands. */
+/** The expanded row of the class results: one student's answers, goals and commands for each item. */
 
 import { t } from '@lingui/core/macro';
 import { Check, Play, X } from 'lucide-react';

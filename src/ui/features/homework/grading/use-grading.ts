@@ -1,4 +1,4 @@
-/** Grades the waiting results one by one while their page is open. The cluster behind the page stands still meanwhile. */
+/** Grades the waiting result files one by one while the class results are open, and pauses the cluster meanwhile. */
 import { t } from '@lingui/core/macro';
 import { useEffect } from 'react';
 import type { ReplayChallenge } from '../../../../course/grading/grade.ts';
@@ -37,7 +37,7 @@ export function useGrading(): void {
   }, [scheme, next]);
 }
 
-/** Returns a function that lets the same cluster run on, if it was running. */
+/** Pauses the cluster. Returns a function that resumes it, if it was running and has not been replaced. */
 function pauseCluster(): () => void {
   const before = useCluster.getState();
   setPlaying(false);

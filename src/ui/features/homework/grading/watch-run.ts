@@ -1,4 +1,4 @@
-/** Opens a student's run of a challenge in the ordinary page, at the moment when the student took over. */
+/** Lets a teacher replay a student's recording of a challenge (a graded exercise), from the student's start. */
 import { create } from 'zustand';
 import type { Lesson } from '../../../../course/format/lesson.ts';
 import { challengeOf } from '../../../../course/grading/challenge.ts';
@@ -14,7 +14,7 @@ import { setWatchingRun } from '../../../state/guide.ts';
 import { call } from '../../../state/worker-client.ts';
 import { reportClassFailure } from './results-store.ts';
 
-/** A challenge of one student, with its outcome. */
+/** One student's attempt at a challenge, with its grade. */
 export interface Run {
   result: Result;
   /** The id of the item. */

@@ -1,4 +1,4 @@
-/** Says whose run the page shows and what they have just typed, and leads back to the class results. */
+/** The bar above a replay of a student's exercise. It shows their name and last command, and leads back. */
 import { t } from '@lingui/core/macro';
 import { ArrowLeft, SkipForward } from 'lucide-react';
 import type { JSX } from 'react';

@@ -1,4 +1,4 @@
-/** Says what a SCORM package does and does not prove, and downloads it. */
+/** The dialog that downloads an assignment as a SCORM package, and explains that its score is not verified. */
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { useId, useState } from 'react';

@@ -1,9 +1,9 @@
-/** Reads the assignment of the package that this page is part of. */
+/** Loads the assignment file when this page runs inside a SCORM package. */
 import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { readAssignment } from '../../../../course/grading/assignment-file.ts';
 import { retrying } from '../../../../lib/retry.ts';
 
-/** It is Markdown, but some servers refuse extensions that they do not know. */
+/** The file is Markdown, but some servers refuse extensions that they do not know. */
 export const ASSIGNMENT_FILE = 'assignment.txt';
 
 export async function packagedAssignment(): Promise<Assignment> {

@@ -1,4 +1,4 @@
-/** Fetches the files of the running build from its own site. The build lists them in `files.json` (`tooling/plugins/offline.ts`). */
+/** Fetches the files of the running build, to put them into a SCORM package. `files.json` lists them. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { isScormPackage } from '../../../state/is-scorm-package.ts';

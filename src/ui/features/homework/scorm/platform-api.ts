@@ -1,4 +1,4 @@
-/** Finds and calls a learning platform's API. Source: SCORM 1.2 Run-Time Environment, 3.3. */
+/** Finds and calls the SCORM API of a learning platform (LMS). Source: SCORM 1.2 Run-Time Environment, 3.3. */
 
 /** The standard has strings throughout, but some platforms return numbers and booleans. */
 export interface PlatformApi {

@@ -1,6 +1,6 @@
 /**
- * Reports work until it has arrived. Without a connection, Moodle answers a commit with "true" all the same. So each
- * commit is followed by a request of our own to the platform's server, and is repeated if that gets no answer.
+ * Sends a student's work to the learning platform until it has arrived. Offline, Moodle still answers a commit with
+ * "true", so each commit is followed by a request to the platform's server, and is repeated if that gets no answer.
  */
 import { ASSIGNMENT_FILE } from './packaged-assignment.ts';
 import { PlatformError } from './platform-api.ts';
@@ -69,7 +69,7 @@ export class PlatformDelivery {
     }
   }
 
-  /** Waits for the server, because a commit blocks the page, and for a visible page, whose commits stay in order. */
+  /** Retries once the server answers (a commit blocks the page) and the page is visible (commits stay in order). */
   #retryLater(): void {
     clearTimeout(this.#retryTimer);
     this.#retryTimer = setTimeout(async () => {

@@ -1,4 +1,4 @@
-/** Begins the visit in a SCORM package, and tells the student whenever the platform does not keep their work. */
+/** Connects a SCORM package to the learning platform, and warns the student whenever their work is not saved. */
 import { t } from '@lingui/core/macro';
 import { useEffect } from 'react';
 import { Button } from '../../../components/button.tsx';

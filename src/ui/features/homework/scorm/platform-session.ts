@@ -1,4 +1,4 @@
-/** One visit of a student, in the terms of the platform's data model. Source: SCORM 1.2 Run-Time Environment, 3.4. */
+/** Maps one visit of a student to the SCORM data model (`cmi.*`). Source: SCORM 1.2 Run-Time Environment, 3.4. */
 
 import type { Platform } from './platform-api.ts';
 import { EXIT, PlatformWriter, SCORE, STATUS, SUSPEND_DATA, type Values } from './platform-writer.ts';
@@ -82,14 +82,14 @@ export class PlatformSession {
     // Without a status, Moodle would count the preview as a completed attempt.
     if (this.isPreview && this.#platform.get(STATUS) === 'not attempted') this.#platform.set(STATUS, 'browsed');
     if (!this.isRecorded) return this.#platform.finish();
-    // Only after a sign of loss, because requests that overtake each other would spoil a grade that has arrived.
+    // This resends only after a sign of loss, because requests that overtake each other could spoil a saved grade.
     if (this.mayHaveLostCommits) this.#writer.assumeLost();
     const isFinished = this.#latest?.isFinished ?? this.wasFinished;
     try {
       this.#setTime();
       this.#writer.stage(this.#latest ? this.#valuesOf(this.#latest) : exitOf(isFinished));
     } finally {
-      // At LMSFinish, a platform compares any score with the mastery score, and would fail a student who only takes a break.
+      // At LMSFinish, a platform compares any score with the pass mark, and would fail a student who only pauses.
       if (!isFinished && this.#masteryScore !== null && this.#hasScore()) this.#platform.commit();
       else this.#platform.finish();
     }
@@ -111,7 +111,7 @@ export class PlatformSession {
     return this.#platform.get(SCORE) !== '';
   }
 
-  /** Removes the score of work that the student has replaced. Returns false if the platform makes it 0 instead, as Moodle does. */
+  /** Clears the score of replaced work. Returns false if the platform makes it 0 instead, as Moodle does. */
   #clearScore(): boolean {
     if (this.#keepsScore) return false;
     if (this.#hasScore()) this.#platform.set(SCORE, '');

@@ -1,4 +1,4 @@
-/** Runs the assignment of a SCORM package: restores the student's work from the platform, and reports every change to it. */
+/** Runs a SCORM package's assignment: restores the student's work from the platform, and reports each change. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
@@ -21,7 +21,7 @@ export type Obstacle =
 
 interface VisitState {
   obstacle: Obstacle | null;
-  /** False in a review. */
+  /** False if the platform has opened the activity for review, in which case nothing is saved. */
   isRecorded: boolean;
   /** The platform has refused the latest work, or cannot be reached. */
   unsaved: { why: string; retry(): void } | null;
@@ -41,7 +41,7 @@ function failureText({ message: detail }: PlatformError): string {
 
 let hasBegun = false;
 
-/** Further calls do nothing. */
+/** Loads the assignment and connects to the platform. Further calls do nothing. */
 export function beginVisit(): void {
   if (hasBegun) return;
   hasBegun = true;

@@ -1,13 +1,12 @@
 /**
- * Sends values to a platform so that a commit which arrives has delivered all of them.
- *
- * Moodle sends only what has changed since its previous request, even if that request failed, and still answers "true". So a value that
- * a failed commit may have lost is first committed as a slightly different one, which makes the real value a change again.
- * While the page is hidden or closing, Moodle sends those two requests as beacons, which can overtake each other.
+ * Sends values to a learning platform so that a commit which arrives has delivered all of them. Moodle sends only what
+ * has changed since its previous request, even if that failed, and still answers "true". So a value that may have been
+ * lost is first committed as a slightly different one, which makes the real value a change again. While the page is
+ * hidden or closing, Moodle sends those two requests as beacons, which can overtake each other.
  */
 import type { Platform } from './platform-api.ts';
 
-/** By the name of the element. */
+/** Values of the SCORM data model, by element name. */
 export type Values = Readonly<Record<string, string>>;
 
 export const SUSPEND_DATA = 'cmi.suspend_data';
@@ -15,7 +14,7 @@ export const STATUS = 'cmi.core.lesson_status';
 export const SCORE = 'cmi.core.score.raw';
 export const EXIT = 'cmi.core.exit';
 
-/** Returns another valid value. If the platform is left with it, the work opens and the next visit corrects the rest. */
+/** Returns another valid value. If the platform keeps it, the work still opens and the next visit corrects it. */
 function interimValue(element: string, value: string): string {
   if (element === SUSPEND_DATA) return `${value} `;
   if (element === STATUS) return value === 'incomplete' ? 'browsed' : 'incomplete';

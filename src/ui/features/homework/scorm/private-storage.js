@@ -1,6 +1,6 @@
 /**
- * The first script of a SCORM package. It replaces the browser's storage with one in memory, because everyone who uses this browser shares the
- * platform's origin. The platform alone keeps a student's work.
+ * The first script of a SCORM package. It replaces the browser's storage with one in memory, because everyone who uses
+ * this browser shares the platform's origin. The platform alone keeps a student's work.
  */
 for (const name of ['localStorage', 'sessionStorage']) {
   const methods = {

@@ -1,10 +1,11 @@
 /**
  * Packs a student's work into `cmi.suspend_data`, which holds 4,096 characters.
  *
- * The text is the form (1 character), a hash of the assignment's layout (6), a checksum (6), and one number in base 64. That number is a
- * list of digits with mixed radixes, which the assignment determines. The full form keeps everything but recordings. If it is too long,
- * the brief form keeps every answer and the score, and of the help only what costs points. It fits the largest assignment:
- * 30 × 60 steps × log2(1024 choices × 11 outcomes) take 4,038 characters, and the rest 48.
+ * The text is the form (1 character), a hash of the assignment's layout (6), a checksum (6), and one number in base 64.
+ * That number is a list of digits with mixed radixes, which the assignment determines. The full form keeps everything
+ * but recordings. If it is too long, the brief form keeps every answer and the score, and of the help only what costs
+ * points. It fits the largest assignment: 30 × 60 steps × log2(1024 choices × 11 outcomes) take 4,038 characters, and
+ * the rest 48.
  *
  * Platforms keep this text across exports, so a change needs new letters for the forms.
  */
@@ -34,7 +35,6 @@ type Form = typeof FULL | typeof BRIEF;
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 const PARTS = /^([FB])([0-9a-f]{6})([0-9a-f]{6})([\w-]*)$/;
 const CAUSES = Object.keys(causes);
-/** A step cannot have more. */
 const MAX_HINTS = 40;
 /** Further hints cost nothing. */
 const COSTLY_HINTS = 4;
@@ -99,7 +99,7 @@ class Digits {
 
 const shortHash = (text: string): string => sha256(text).slice(0, 6);
 
-/** Sums up all that the digits depend on. Texts, goals and hints may change, and so may the language. */
+/** Hashes everything that the digits depend on. Texts, goals, hints and the language may change. */
 function fingerprintOf({ id, items }: MarkingScheme): string {
   const layouts = items.map(({ id, lesson }) => [
     id,
