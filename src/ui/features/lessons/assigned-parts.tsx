@@ -1,4 +1,4 @@
-/** The parts that the lesson's panel adds while the lesson is an item of an assignment. */
+/** The buttons and notes that the lesson panel adds while the lesson is an item of an assignment. */
 
 import { t } from '@lingui/core/macro';
 import { ClipboardList } from 'lucide-react';
@@ -28,7 +28,7 @@ export function AssignmentButton({ homework }: { homework: Homework }): JSX.Elem
   );
 }
 
-/** Names the source of a foreign lesson in its first step, and reports work that is not stored. */
+/** Names the source of a teacher's own lesson in its first step, and warns if the work cannot be stored. */
 export function AssignmentNotes({ homework }: { homework: Homework }): JSX.Element {
   const id = useLesson((state) => state.assigned?.item);
   const isFirst = useLesson((state) => state.stepIndex === 0);
@@ -43,7 +43,7 @@ export function AssignmentNotes({ homework }: { homework: Homework }): JSX.Eleme
   );
 }
 
-/** Tells the student the rules before they apply. */
+/** Tells the student how the current step is scored, before they act. */
 export function AssignedRules(): JSX.Element | null {
   const state = useLesson();
   const homework = useRunningHomework();

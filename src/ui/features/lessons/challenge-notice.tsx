@@ -1,4 +1,4 @@
-/** Says that a graded challenge is being replayed, or why it does not count yet. */
+/** Says that a student's solution of a challenge (a graded exercise) is being replayed, or why it does not count. */
 
 import { t } from '@lingui/core/macro';
 import { RotateCcw } from 'lucide-react';

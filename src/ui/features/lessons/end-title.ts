@@ -1,4 +1,4 @@
-/** Words how a lesson has ended. */
+/** Returns the title of a lesson's closing screen. */
 
 import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../course/format/lesson.ts';

@@ -1,4 +1,7 @@
-/** Stands in for the button of a command that the learner has met: a line with gaps, or a request to type it. */
+/**
+ * Replaces the button of a command that the learner has seen in earlier lessons, so that they practise recalling it.
+ * The help "fades": first to a command with gaps, and then to an instruction to type it.
+ */
 import { t } from '@lingui/core/macro';
 import { CornerDownLeft, SquareTerminal } from 'lucide-react';
 import { type FormEvent, type JSX, type ReactNode, useId, useState } from 'react';
@@ -19,7 +22,7 @@ interface FadedProps {
 
 const card = `${well} space-y-1.5 px-3 py-2`;
 
-/** A wrong word is not run, because it could be `rm` in place of `ps`. */
+/** A command with gaps to fill in. It runs only if all are right, because a wrong word could be `rm` for `ps`. */
 export function GapCommand({
   host,
   command,

@@ -1,4 +1,4 @@
-/** Hint and Show me. Hint keeps its place and the focus after the last hint, and Show me asks before it costs points. */
+/** A step's Hint and Show me (solution) buttons. Hint stays focusable when used up. Show me asks if it costs points. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';

@@ -1,10 +1,9 @@
-/** The buttons of an incident's first step, and the dialog in which the learner names the cause. */
+/** The first step of an incident (a troubleshooting exercise): its buttons, and the dialog to name the cause. */
 
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { type CauseId, causeGroups, causes } from '../../../course/incidents/causes.ts';
-import type { Incident } from '../../../course/incidents/incident.ts';
-import { isIncident } from '../../../course/incidents/incident.ts';
+import { type Incident, isIncident } from '../../../course/incidents/incident.ts';
 import { wrongGuessCost } from '../../../course/incidents/points.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';

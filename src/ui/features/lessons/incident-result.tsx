@@ -1,4 +1,4 @@
-/** The time and points of a fixed incident, the review of the fix, and its link. */
+/** The closing screen of an incident (a troubleshooting exercise): time, points, review of the fix, and link. */
 import { plural, t } from '@lingui/core/macro';
 import { Link } from 'lucide-react';
 import { type JSX, useState } from 'react';

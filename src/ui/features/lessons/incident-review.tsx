@@ -1,4 +1,4 @@
-/** The review of the learner's own fix, on the closing screen of an incident. */
+/** Lists the changes that the learner made in a troubleshooting exercise, grouped by whether they helped. */
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';

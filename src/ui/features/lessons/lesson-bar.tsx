@@ -1,4 +1,4 @@
-/** On a phone, stands in for the lesson while it is collapsed or covered. It shows the next goal, a mistake or a dead end, and leads back to the text. */
+/** Replaces the collapsed lesson panel on a phone. It shows the next goal, a hint or a warning, and reopens it. */
 
 import { t } from '@lingui/core/macro';
 import { ChevronUp } from 'lucide-react';

@@ -1,7 +1,4 @@
-/**
- * The closing screen of a lesson, which offers the next one. That of a test shows the score and offers a retry.
- * An item of an assignment leads back there.
- */
+/** The closing screen of a lesson. It offers the next lesson, a retry of a test, or the way back to an assignment. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
@@ -49,10 +46,8 @@ export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
 }
 
 function CourseEnd({ lesson }: { lesson: Lesson }): JSX.Element {
-  const { isPassed } = scoreOf(
-    lesson,
-    useLesson((state) => state.work),
-  );
+  const work = useLesson((state) => state.work);
+  const { isPassed } = scoreOf(lesson, work);
   const hasSkipped = useLesson((state) => state.skipped.length > 0);
   const isTest = lesson.pass !== undefined;
   return (

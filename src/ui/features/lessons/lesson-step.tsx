@@ -1,4 +1,4 @@
-/** One step of a lesson. Its text scrolls, while its buttons and, where there is room, its goals stay in sight below. */
+/** Renders one step of a lesson. Its text scrolls, while its buttons and, if they fit, its goals stay below. */
 
 import { t } from '@lingui/core/macro';
 import { Globe } from 'lucide-react';
@@ -42,7 +42,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   const hasPlace = useLesson((state) => placeOf(state) !== null);
   const hasCluster = useHiddenParts(({ hidden }) => !hidden.includes('cluster'));
   const [wasAsking] = useState(isAsking);
-  // Keyboard and screen reader users continue at the title of the new step, unless they have entered it during the setup.
+  // Focuses the new step's title, unless the user has moved the focus into the step during the setup.
   useEffect(() => {
     const isInside = heading.current?.parentElement?.contains(document.activeElement);
     if (!isBeginning && !isInside) heading.current?.focus({ preventScroll: !matchMedia(SCROLLING).matches });
@@ -53,7 +53,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
     [...some.entries()].map(([index, block]) => <StepBlock key={index} block={block} step={step} />);
   const rest = isAsking ? [] : render(blocks.slice(questionEnd));
   const goals = isAsking ? undefined : step.goals;
-  // On a phone, several goals with their notes would leave no room for the text.
+  // On a phone, several goals with their notes would leave no space for the text.
   const isCrowded = useMedia(PHONE) && (step.kind === 'challenge' || (goals?.length ?? 0) > 1);
   const isInline = useMedia(SCROLLING) || isCrowded;
   return (
@@ -93,7 +93,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   );
 }
 
-/** The goals below the text. They come into view once they are met. Room is kept for notes, so the picture stays put. */
+/** Shows the goals below the text, and scrolls to them once met. Space is reserved for notes, so nothing shifts. */
 function InlineGoals({ goals }: { goals: readonly Goal[] }): JSX.Element {
   const isJustDone = useLesson((state) => isWatched(state) && state.stepIndex === state.reached);
   const Box = isJustDone ? Revealed : 'div';
@@ -104,7 +104,7 @@ function InlineGoals({ goals }: { goals: readonly Goal[] }): JSX.Element {
   );
 }
 
-/** Brings back the Browser that the step uses. A phone starts without it, because it would cover the text. */
+/** Opens the Browser tab that the step uses. A phone starts without it, because it would cover the text. */
 function OpenBrowser(): JSX.Element | null {
   const isOpen = useDock((state) => state.tab === 'browser');
   if (isOpen) return null;
@@ -112,7 +112,7 @@ function OpenBrowser(): JSX.Element | null {
   return <Button icon={Globe} onClick={open}>{t`Open the Browser`}</Button>;
 }
 
-/** The hints while the step is open, and the feedback on a prediction once the learner has seen what happens. */
+/** Shows hints while the step is open, and the feedback on a prediction once the learner has seen the result. */
 function Messages({ step }: { step: Step }): JSX.Element {
   const { isDone, cluesShown } = useLesson(visitOf);
   const { answer } = useLesson(workOf);

@@ -1,4 +1,4 @@
-/** Knows which commands the learner has met in the course. */
+/** Finds the commands that the learner has seen in completed lessons. `MoveButton` asks them to recall those. */
 import { patternsIn } from '../../../course/steps/fading.ts';
 import { lessonSources, summaries } from '../../player/store/course.ts';
 import type { Progress } from '../../player/store/progress.ts';
@@ -12,7 +12,7 @@ function patternsOf(id: string): ReadonlySet<string> {
   return patterns.get(id)!;
 }
 
-/** Returns the patterns of each completed lesson before this one. A lesson outside the course has none before it. */
+/** Returns the command patterns of each completed earlier lesson. A lesson outside the course has none. */
 export function metBefore(id: string, progress: Progress): ReadonlySet<string>[] {
   const earlier = course.slice(0, Math.max(0, course.indexOf(id)));
   return earlier.filter((other) => statusOf(other, progress) === 'done').map(patternsOf);

@@ -1,4 +1,7 @@
-/** A button in a lesson that runs a command, causes a fault or skips time. A familiar command has to be recalled first. */
+/**
+ * The button for a move, which is an action in a lesson's text: a command, a fault, a wait or client traffic. If the
+ * learner has seen the command before, they are first asked to recall it (`faded-move.tsx`).
+ */
 
 import { t } from '@lingui/core/macro';
 import { Check, Clock3, CornerDownLeft, Users, X, Zap } from 'lucide-react';
@@ -40,7 +43,7 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
   useEffect(() => {
     if (isRevealed) button.current?.focus();
   }, [isRevealed]);
-  // The next Raft move may bring the message that was missing.
+  // A move that was refused for lack of a Raft message may work after the next manual Raft move.
   const lastMove = useCluster(({ snapshot }) => snapshot?.raftHold?.lastMove);
   useEffect(() => {
     if (lastMove) setOutcome((before) => (before === 'refused' ? 'new' : before));
@@ -68,7 +71,7 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
     setEndedAt(useCluster.getState().actions.serial);
   };
   const press = (): Promise<void> => outsideStory(act);
-  // Ctrl-C also discards the line that waits, so it is typed again.
+  // Ctrl+C also discards the queued command, so it is typed again.
   const interrupt = async (): Promise<void> => {
     interruptHosts([move]);
     if ((await ended.current) === 'refused') await press();

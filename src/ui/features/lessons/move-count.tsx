@@ -1,4 +1,4 @@
-/** The moves of a puzzle beside the best known number, or the reason why they do not count. */
+/** Shows the number of moves made in a Raft puzzle beside the best known number, or the rule that was broken. */
 import { plural, t } from '@lingui/core/macro';
 import { RotateCcw } from 'lucide-react';
 import type { JSX } from 'react';

@@ -1,4 +1,4 @@
-/** Says what is in the way of the step and offers to restore the cluster. Afterwards it says that this was done, and why. */
+/** Warns that the cluster's state blocks the lesson step, and offers to restore it. Then it confirms the restore. */
 
 import { t } from '@lingui/core/macro';
 import { History, TriangleAlert } from 'lucide-react';

@@ -1,4 +1,4 @@
-/** On a lesson's closing screen, shows the progress on its path, and offers the next lesson or another track. */
+/** Part of a lesson's closing screen: the progress on its path (a series of lessons), and the next lesson. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';

@@ -1,4 +1,4 @@
-/** A step's primary button. It continues the step's story while that waits, and otherwise leads on. */
+/** A step's Next button. It reads Continue while the step's story (its captioned playback) is waiting. */
 import { t } from '@lingui/core/macro';
 import type { JSX, Ref } from 'react';
 import { Button } from '../../components/button.tsx';
@@ -7,14 +7,14 @@ import { playUnlessHeld } from '../../player/play/step-scene.ts';
 import { canContinue, type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { useCluster, wantedTime } from '../../state/cluster-store.ts';
 
-/** In a step that does not wait at decisions, only a pause after its goals are met can hold up the learner. */
+/** Returns true if the button resumes playback: in a step that pauses at decisions, or once the goals are met. */
 function continuesStory(state: LessonState, isPlaying: boolean): boolean {
   const { isUnfolding, isDone } = visitOf(state);
   if (!isUnfolding || state.busy !== null || state.stepIndex < state.reached) return false;
   return stepOf(state)?.time === 'decisions' || (isDone && !isPlaying);
 }
 
-/** It stays enabled while the story plays, so that it keeps the keyboard focus. */
+/** The button stays enabled during playback, so that it keeps the keyboard focus. */
 export function PrimaryButton({ ref }: { ref: Ref<HTMLButtonElement> }): JSX.Element {
   const isPlaying = useCluster((state) => wantedTime(state).playing);
   const isInStory = useLesson((state) => continuesStory(state, isPlaying));

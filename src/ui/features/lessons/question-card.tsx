@@ -1,4 +1,4 @@
-/** A question with its answers, and the feedback on a choice. Lessons and the review share them. */
+/** A multiple-choice question and the feedback on an answer. Lesson steps and the review dialog share them. */
 
 import { t } from '@lingui/core/macro';
 import { CircleCheck, CircleX, Square, SquareCheck } from 'lucide-react';
@@ -27,7 +27,9 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
   const question = useId();
   const [ticked, setTicked] = useState<readonly number[]>([]);
   const rights = correctAnswers(predict);
-  const [isOpen, isJudged, hasSeveral] = [phase === 'open', phase === 'judged', rights.length > 1];
+  const isOpen = phase === 'open';
+  const isJudged = phase === 'judged';
+  const hasSeveral = rights.length > 1;
   const choose = (index: number): void => {
     if (!hasSeveral) onAnswer([index]);
     else setTicked(ticked.includes(index) ? ticked.filter((other) => other !== index) : [...ticked, index]);

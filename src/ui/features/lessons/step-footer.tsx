@@ -1,4 +1,4 @@
-/** Back, the help, Watch again and the primary button. */
+/** The row of buttons below a lesson step: Back, Hint, Show me, Watch again and Next. A clicker can press them. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
@@ -24,7 +24,7 @@ import { PrimaryButton } from './primary-button.tsx';
 import { GoalControls } from './step-goals.tsx';
 import { useNextFocus } from './use-next-focus.ts';
 
-/** Graded work has no replay, because an action in the past can cost its points. */
+/** Returns the playback for Watch again. Graded work has none, because acting in the past can cost points. */
 function storyToReplay(state: LessonState): StoryView | undefined {
   const isCurrent = state.stepIndex === state.reached && !isGraded(state);
   return isCurrent && stepOf(state)?.time === 'decisions' && isWatched(state) ? visitOf(state).story : undefined;

@@ -15,7 +15,7 @@ import { InlineText } from '../../player/text/lesson-text.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { Proof } from './step-proof.tsx';
 
-/** Returns true while the goals would give a prediction away. A learner who has made a mistake needs them all the same. */
+/** Returns true while the goals would reveal a prediction's answer. After a mistake they are shown anyway. */
 function withholdsGoals(state: LessonState): boolean {
   const step = stepOf(state);
   if (!step || !goalsRevealAnswer(step) || isWatched(state)) return false;
@@ -55,8 +55,9 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
           const isMet = isDone || (!isPending && watched.goals[index] === true);
           const countsFailures = !isDone && 'failedRequests' in check;
           const isChecking = checking[index] === true && !watched.goals[index];
-          const note = isChecking ? t`Checking…` : seen.indexOf(seen[index] ?? '') === index && seen[index];
-          // A puzzle's goals are met in turn, and its picture needs the room.
+          const isFirstMention = seen.indexOf(seen[index] ?? '') === index;
+          const note = isChecking ? t`Checking…` : isFirstMention && seen[index];
+          // A puzzle's goals are met in turn, so only the next one has a note. This leaves space for the view.
           const saw = !isDone && (!isPuzzle || index === watched.goals.indexOf(false)) && note;
           const Icon = isFailed ? CircleX : isMet ? CircleCheck : isPending ? CircleDashed : Circle;
           const color = isFailed ? 'text-danger' : isMet ? 'text-good' : 'text-t3';
@@ -97,7 +98,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
   );
 }
 
-/** On a phone these are in the footer, and have no text. */
+/** The buttons that skip time and restart the step. On a phone they are in the footer, without labels. */
 export function GoalControls({ isCompact = false }: { isCompact?: boolean }): JSX.Element | null {
   const isOver = useLesson(isWatched);
   const isCurrent = useLesson((state) => state.stepIndex === state.reached && state.busy !== 'beginning');

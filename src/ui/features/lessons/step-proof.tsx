@@ -1,4 +1,4 @@
-/** After a challenge, causes the failure that its goals tried on a copy, so that the learner sees the solution survive it. */
+/** Some goals test a solution with a failure on a copy of the cluster. This offers to watch it on the visible one. */
 
 import { t } from '@lingui/core/macro';
 import { Zap } from 'lucide-react';
@@ -20,10 +20,8 @@ export function Proof({ goals }: { goals: readonly Goal[] }): JSX.Element | null
     setShown(true);
     const snapshot = await latestSnapshot();
     setPlaying(true);
-    await performAll(
-      moves.map((move) => resolveHostPlaceholders(move, snapshot)),
-      signal,
-    );
+    const resolvedMoves = moves.map((move) => resolveHostPlaceholders(move, snapshot));
+    await performAll(resolvedMoves, signal);
   };
   return (
     <div className="mt-1 flex items-center gap-2">

@@ -1,4 +1,4 @@
-/** The question of the step that is shown. It is judged when the learner has seen what happens. */
+/** Connects the current step's question to the lesson store. The answer is marked once the result has been seen. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';

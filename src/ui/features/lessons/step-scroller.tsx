@@ -8,7 +8,7 @@ import { SCROLLING } from '../../state/breakpoints.ts';
 /** Less hidden content than this, in pixels, is only padding. */
 const SLACK = 12;
 
-/** The page's own scrolling would go on after the step has ended, and carry the next title out of sight. */
+/** Scrolls at once if the whole page scrolls, where an animation would outlast the step and hide the next title. */
 const behavior = (): ScrollBehavior =>
   matchMedia(`(prefers-reduced-motion: reduce), ${SCROLLING}`).matches ? 'instant' : 'smooth';
 

@@ -1,4 +1,4 @@
-/** The lesson's progress, one bar for each step. Outside graded work, a bar leads to its step. */
+/** The lesson's progress, as one bar per step. Outside graded work, clicking a bar opens its step. */
 import { t } from '@lingui/core/macro';
 import type { JSX, KeyboardEvent } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';

@@ -11,7 +11,7 @@ import { useLesson } from '../../player/store/lesson-store.ts';
 
 const numberText = (value: number): string => value.toLocaleString(i18n.locale);
 
-/** Tells the learner the rules before they apply: the pass mark at the start, and the cost of help in a challenge. */
+/** States a test's rules in advance: the pass mark in the first step, and the cost of help in a challenge. */
 export function StepWorth({ step }: { step: Step }): JSX.Element | null {
   const lesson = useLesson((state) => state.lesson);
   const isFirst = useLesson((state) => state.stepIndex === 0);

@@ -1,9 +1,9 @@
-/** Brings the keyboard to a step's Next button when the step is done. */
+/** Moves the keyboard focus to a step's Next button when the step is done. */
 import { type RefObject, useEffect, useRef } from 'react';
 
 /**
- * Returns the ref for the button. It takes the focus from a button that has disappeared, and from the picture, which is dozens of
- * Tab stops away, if the learner's last key pressed a button there.
+ * Returns the ref for the button. It takes the focus if the focused button has disappeared, or if the learner's last
+ * key pressed a button in the cluster view, which is dozens of Tab stops away.
  */
 export function useNextFocus(isReady: boolean): RefObject<HTMLButtonElement | null> {
   const next = useRef<HTMLButtonElement>(null);

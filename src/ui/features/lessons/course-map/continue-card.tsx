@@ -1,4 +1,4 @@
-/** The top of the course map: the lesson to take next, and the progress through its path. */
+/** The card at the top of the Learn dialog: the next lesson, and the progress through its series of lessons. */
 import { t } from '@lingui/core/macro';
 import { Play } from 'lucide-react';
 import { useId } from 'react';

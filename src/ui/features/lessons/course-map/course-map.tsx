@@ -1,4 +1,4 @@
-/** Shows Essentials as cards, and lists the further lessons and the exercises below them. */
+/** The course in the Learn dialog: the core lessons (Essentials) as cards, and the optional ones as lists. */
 
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';

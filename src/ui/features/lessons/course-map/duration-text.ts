@@ -1,4 +1,4 @@
-/** Words the time that lessons need. */
+/** Formats a lesson's duration, such as "1 h 20 min". */
 import { t } from '@lingui/core/macro';
 
 export function durationText(total: number): string {

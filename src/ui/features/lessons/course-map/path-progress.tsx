@@ -1,4 +1,4 @@
-/** The learner's progress through Essentials or a track. */
+/** The progress bar of a path, which is a series of lessons: Essentials or one of the optional tracks. */
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';

@@ -43,7 +43,7 @@ export function readProgressFile(bytes: Uint8Array): Progress {
   throw new BadProgressFile(t`This progress file is damaged: “${field}” is missing or invalid.`);
 }
 
-/** Keeps everything that either has achieved. Merging the same progress again changes nothing. */
+/** Returns the union of two progress records. Merging the same progress again changes nothing. */
 export function mergeProgress(own: Progress, other: Progress): Progress {
   const steps = new Map(Object.entries(own.steps));
   for (const [id, step] of Object.entries(other.steps)) steps.set(id, Math.max(step, steps.get(id) ?? 0));

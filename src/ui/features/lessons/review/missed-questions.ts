@@ -1,10 +1,9 @@
-/** Finds the questions that the learner missed in their lessons. */
+/** Selects the questions that the learner answered wrongly, which the review dialog asks again. */
 
 import type { Lesson, Prediction, Step } from '../../../../course/format/lesson.ts';
 import type { AskedQuestion } from '../../../../course/steps/answer-order.ts';
 import { lessonWithId } from '../../../player/store/lesson-lookup.ts';
 
-/** The most questions in one review. */
 export const REVIEW_LENGTH = 5;
 
 export interface MissedQuestion {
@@ -14,10 +13,7 @@ export interface MissedQuestion {
   predict: Prediction;
 }
 
-/**
- * Returns the questions of the next review: those of the open lesson, and then the oldest. Those that no longer exist are
- * left out.
- */
+/** Returns the open lesson's missed questions, and then the oldest. Those that no longer exist are left out. */
 export function questionsToReview(missed: readonly AskedQuestion[] = [], openLesson?: string): MissedQuestion[] {
   const rank = ({ lesson }: AskedQuestion): number => (lesson === openLesson ? 0 : 1);
   const found: MissedQuestion[] = [];

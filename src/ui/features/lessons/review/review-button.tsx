@@ -1,4 +1,4 @@
-/** Offers the review while there are missed questions. */
+/** The button that opens the review of wrongly answered questions, if there are any. */
 import { plural } from '@lingui/core/macro';
 import { Repeat } from 'lucide-react';
 import { type JSX, useMemo } from 'react';
