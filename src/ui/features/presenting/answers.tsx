@@ -1,4 +1,4 @@
-/** A question and its answer as the class sees them. Sizes follow the surrounding type. Letters make a show of hands possible. */
+/** A question and its answers on the projector. Answers have letters for a show of hands, and sizes are in em. */
 import { t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import type { JSX } from 'react';

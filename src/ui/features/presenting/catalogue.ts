@@ -1,8 +1,7 @@
-/** The scenes and talks that come with Swarmscope, in the page's language (`content/locales/plugin.ts`). */
+/** Loads the built-in scenes (scripted demos of a cluster) and talks (scenes and slides) in the page's language. */
 
 import { readMarkdownLesson } from '../../../course/format/markdown/read-markdown.ts';
-import type { LessonSummary } from '../../../course/format/markdown/read-summary.ts';
-import { lazySummary } from '../../../course/format/markdown/read-summary.ts';
+import { type LessonSummary, lazySummary } from '../../../course/format/markdown/read-summary.ts';
 import { readTalk } from '../../../course/talks/read-talk.ts';
 import { SCENE_IDS, type Scene } from '../../../course/talks/scene.ts';
 import { TALK_IDS, type Talk } from '../../../course/talks/talk.ts';

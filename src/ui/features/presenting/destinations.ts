@@ -1,4 +1,4 @@
-/** The places that the speaker can jump to. The bar's menu and the notes window list the same. */
+/** Lists the scenes, talks and stops (parts of a talk) to jump to, for the presenter's menu and the notes window. */
 import { t } from '@lingui/core/macro';
 import type { MenuSection } from '../../components/menu.tsx';
 import { sceneSummaries, shippedTalks } from './catalogue.ts';

@@ -1,4 +1,4 @@
-/** Offers the export of the scene that is shown. The export's code loads with its dialog. */
+/** The presenter's button that exports the current scene as pictures or a clip. Its dialog loads on demand. */
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { type JSX, Suspense, useRef } from 'react';

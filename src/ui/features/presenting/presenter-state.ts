@@ -1,4 +1,7 @@
-/** The presenter's state: the position in a talk, the blank screen and the spotlight. The clicker keys and the notes window share it. */
+/**
+ * The presenter's store, which the clicker and the notes window share. A talk is a list of stops, each a slide or a
+ * scene (a scripted demo of a cluster). A position is a point at which the talk waits for the next click.
+ */
 
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
@@ -52,7 +55,7 @@ export interface PresenterState {
   positions: readonly TalkPosition[];
   /** The index of the position that is shown, or that the cluster is on its way to. */
   at: number;
-  /** `improvising`: the speaker has taken over the cluster, so the scene's questions and answers may not hold for it. */
+  /** `improvising` means that the speaker has changed the cluster, so the scene's answers may no longer hold. */
   status: 'waiting' | 'loading' | 'playing' | 'improvising';
   /** The host of each command that the latest step has printed. */
   commandHosts: readonly string[];
@@ -90,7 +93,7 @@ export const showsEverything = ({ controls, status }: PresenterState): boolean =
 
 let abandon = new AbortController();
 let skip = new AbortController();
-/** Runs of the player wait for each other, so that an abandoned one cannot touch the next one's cluster. */
+/** Serialises the player's runs, so that an aborted one cannot touch the next one's cluster. */
 let runs: Promise<void> = Promise.resolve();
 /** The virtual time at which the latest step began. */
 let stepBegan = 0;
@@ -127,12 +130,8 @@ function listen(): void {
       if (state.entry !== before.entry) saveTalk(get());
       const isReplaced = state.sessionNumber !== before.sessionNumber;
       const isWaiting = get().status === 'waiting';
-      if (
-        isReplaced ||
-        state.actions.jumps > before.actions.jumps ||
-        (isWaiting && isRewound(state) && !isRewound(before))
-      )
-        improvise();
+      const hasJumped = state.actions.jumps > before.actions.jumps;
+      if (isReplaced || hasJumped || (isWaiting && isRewound(state) && !isRewound(before))) improvise();
       else if (isWaiting && runsOn(state) && !runsOn(before)) onSpeakerActs();
       else if (isWaiting && (state.snapshot?.now ?? 0) > waitsAt) improvise();
     }),
@@ -141,7 +140,7 @@ function listen(): void {
   atActivityEnd(endTalk);
 }
 
-/** Following a request changes nothing, so it does not take the cluster from the scene. */
+/** Following a request also shows the past, but it changes nothing, so it does not count as improvising. */
 const isRewound = (state: ClusterState): boolean => isPast(state) && !isFollowing(state);
 const runsOn = (state: ClusterState): boolean => state.time.playing && !isFollowing(state);
 
@@ -169,7 +168,7 @@ function talkFrom(source: TalkSource): Talk | undefined {
   return scene && talkOfScene(scene);
 }
 
-/** A scene builds its cluster anew, so the talk keeps one only if it is the speaker's own. */
+/** Saves the position. A scene rebuilds its cluster, so a cluster is saved only if it is the speaker's own. */
 function saveTalk({ talk, positions, at, status }: PresenterState): void {
   const { entry } = useCluster.getState();
   const isImprovised = status === 'improvising';
@@ -198,11 +197,10 @@ export function runTalk({ source, stop = 0, at, isImprovised }: ActivityOf<'talk
   set({ on: true, talk, positions, at: position, status: 'improvising' });
 }
 
-const firstPosition = (positions: readonly TalkPosition[], stop: number): number =>
-  Math.max(
-    0,
-    positions.findIndex((position) => position.stop === stop),
-  );
+function firstPosition(positions: readonly TalkPosition[], stop: number): number {
+  const index = positions.findIndex((position) => position.stop === stop);
+  return Math.max(0, index);
+}
 
 /** Begins at the stop with this index, or at the first if there is none. */
 export function beginTalk(talk: Talk, stop = 0): void {
@@ -216,7 +214,7 @@ export function restartTalk(): void {
   if (get().talk) goTo(0);
 }
 
-/** In a longer talk, the scene is a detour: it becomes the next stop, and the talk goes on after it. */
+/** Starts a scene. In a longer talk, it is inserted as the next stop, and the talk goes on after it. */
 export function beginScene(id: string): void {
   const { talk, positions, at } = get();
   const scene = sceneWithId(id)!;
@@ -258,7 +256,7 @@ function onClick(direction: Direction): boolean {
   return true;
 }
 
-/** With `isWatched`, the step that ends at the position is played at the pace of its story. */
+/** Moves to a position. With `isWatched`, the step that ends there is played instead of fast-forwarded. */
 function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = false): void {
   const { talk, positions } = { ...get(), ...change };
   const { stop: index, step, phase } = positions[at]!;
@@ -267,7 +265,8 @@ function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = fals
     stop.kind === 'scene' && isWatched && phase === 'after' && sceneMoves(stop.scene.steps[step]!).length > 0;
   abandon.abort();
   waitsAt = Number.POSITIVE_INFINITY;
-  [abandon, skip] = [new AbortController(), new AbortController()];
+  abandon = new AbortController();
+  skip = new AbortController();
   stopTyping();
   closeTab();
   set({
@@ -289,7 +288,7 @@ function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = fals
   runs = runs.then(() => run(stop.scene, phase === 'after' && !plays ? step + 1 : step, plays, isWatched, take));
 }
 
-/** The end of the speaker's own story would let time play again. */
+/** Stops following a request and stays paused, although leaving one that the speaker opened would resume time. */
 async function closeStory(): Promise<void> {
   if (!hasOpenedStory && !isFollowing(useCluster.getState())) return;
   hasOpenedStory = false;
@@ -297,13 +296,13 @@ async function closeStory(): Promise<void> {
   setPlaying(false);
 }
 
-/** The page may not have shown the story of an abandoned run yet. */
+/** A run has begun to follow a request. The snapshot may not show that yet if the run was aborted. */
 let hasOpenedStory = false;
 
-/** The player is loading or fast-forwarding a cluster, so what happens to it is not the speaker's doing. */
+/** True while the player loads or fast-forwards a cluster, so that changes are not blamed on the speaker. */
 let isBuilding = false;
 
-/** The page needs a cluster behind a linked slide. It gets that of the next scene, which then opens at once. */
+/** Loads a cluster behind a slide that a link has opened. It is the next scene's, which then opens at once. */
 async function prepareScene(stops: Talk['stops'], take: Take): Promise<void> {
   const next = stops.find((stop) => stop.kind === 'scene');
   if (!next) return anyCluster();
@@ -356,11 +355,11 @@ function showCommands({ talk, positions, at, status, commandHosts }: PresenterSt
   const stepHosts = !talk || status === 'improvising' ? null : hasBegun ? commandHosts : [];
   const proof = talk && hasBegun && status === 'waiting' ? (sceneStepAt(talk, positions[at]!)?.mark ?? null) : null;
   projectStep(stepHosts, proof);
-  // A phone has its usual terminal, which unfolds for them.
+  // A phone has no projected terminal, so its usual one opens for the commands.
   if (stepHosts) choosePanel(stepHosts.length > 0 ? 'terminal' : 'inspector');
 }
 
-/** A teacher's own talk keeps the full labels, and so does a cluster that the speaker has taken over. */
+/** Limits labels to the terms introduced so far, except in a teacher's own talk or while all controls show. */
 function limitLabels(state: PresenterState): void {
   const { talk, positions, at } = state;
   const isGuided = talk !== null && !('own' in sourceOf(talk)) && !showsEverything(state);
@@ -395,7 +394,7 @@ function partsToHide(state: PresenterState): PagePart[] {
   );
 }
 
-/** Returns false if no scene is shown, or if the change was the player's own. */
+/** Hands the cluster to the speaker. Returns false if no scene is shown, or if the player made the change. */
 function improvise(): boolean {
   if (isBuilding || useGuide.getState().stage !== 'scene') return false;
   abandon.abort();
@@ -405,8 +404,8 @@ function improvise(): boolean {
 }
 
 /**
- * A scene waits with time paused, and perhaps with messages held, so that the speaker's action would have no effect.
- * Only a Raft move continues the hold.
+ * Lets the speaker's action take effect, since a scene waits with time paused and perhaps with Raft messages held. Only
+ * a manual Raft move keeps them held.
  */
 function onSpeakerActs(fault?: Fault): void {
   if (!improvise()) return;

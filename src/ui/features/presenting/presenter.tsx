@@ -1,4 +1,4 @@
-/** The presenter's overlays: the bar with the current stop, the blank screen, the spotlight and the window with the speaker notes. */
+/** The controls for presenting to a class: the navigation bar, blank screen, spotlight and speaker notes window. */
 
 import { t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight, Hand } from 'lucide-react';
@@ -17,7 +17,7 @@ import { hasStep, isBusy, toggleAllControls, usePresenter } from './presenter-st
 import { prepareWindow, SpeakerNotes } from './speaker-notes.tsx';
 import { Spotlight } from './spotlight.tsx';
 
-/** The bar floats over the header of presentation mode, which has room for it. Otherwise it is the last row of the page. */
+/** In presentation mode the bar floats over the header. Otherwise it is the last row of the page. */
 const FLOATING = 'md:fixed md:top-0 md:right-12 md:z-20';
 
 const isEmbedded = embeddedIn(location.search) !== null;

@@ -1,6 +1,6 @@
 /**
- * Takes the caption's place during a scene: the question, which stays while the step plays, and then gets its answer.
- * In between, a followed request has its caption below the question. The height is fixed, so the picture holds still.
+ * The strip that replaces the caption during a scene (scripted demo). It shows the step's question and then its answer,
+ * or the caption of a request that is being followed. Its height is fixed, so the cluster view never shifts.
  */
 
 import { t } from '@lingui/core/macro';

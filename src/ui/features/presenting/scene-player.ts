@@ -1,6 +1,6 @@
 /**
- * Brings the cluster to a step of a scene, and plays it. Commands and faults happen at the same virtual times in every run, whether
- * a step is watched or skipped. A cluster that anything else has touched is built anew, so that a scene's answers stay true.
+ * Plays the steps of a scene (a scripted demo). Commands and faults happen at the same virtual times whether a step is
+ * watched or skipped. A cluster that anything else has touched is rebuilt, so that the scene's answers stay true.
  */
 import { t } from '@lingui/core/macro';
 import { resolveFault } from '../../../course/format/fault-text.ts';
@@ -19,11 +19,10 @@ import { setTerminalHost } from '../../state/dock.ts';
 import { ensureSession, printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onCommandRun, onFaultCaused, send } from '../../state/worker-client.ts';
 
-/** One run of the player. */
+/** The signals and callbacks of one run of the player. */
 export interface Take {
-  /** Ends the run where it is. */
   abandon: AbortSignal;
-  /** Lets the rest of the run happen at once. */
+  /** Fast-forwards the rest of the run. */
   skip: AbortSignal;
   /** Called before each step's first action, with the time. */
   onStep(at: Micros): void;
@@ -121,7 +120,7 @@ async function perform(move: Move, take: Take): Promise<void> {
 /** A scene can be shown alone, so each explains its first `docker-machine`. */
 let hasExplainedMachine = false;
 
-/** Prints the command that causes a fault, in a terminal that survives it. Returns its host, or null if there is no such command. */
+/** Prints a fault's command in a terminal that survives it. Returns the host, or null if there is no command. */
 function printFault(fault: Fault, snapshot: Snapshot): string | null {
   const dying = fault.kind === 'power-off' ? fault.machine : null;
   const survivors = snapshot.machines.filter(({ name, power }) => power && name !== dying);
@@ -150,7 +149,7 @@ async function finishCommand(host: string, take: Take): Promise<void> {
   }
 }
 
-/** Lets exactly `seconds` of virtual time pass. A story sets the pace, unless the step is skipped. */
+/** Lets exactly `seconds` of virtual time pass, at the pace of the captions unless the step is skipped. */
 async function waitFor(seconds: number, { abandon, skip }: Take): Promise<void> {
   const until = (await now()) + Math.round(seconds * 1e6);
   if (seconds > 0) await playUntil(until, AbortSignal.any([abandon, skip]));
@@ -163,7 +162,7 @@ async function waitFor(seconds: number, { abandon, skip }: Take): Promise<void> 
 
 let passTime: ((until: Micros) => Promise<void>) | undefined;
 
-/** An export steps through the waits itself, while time stays paused. */
+/** Replaces the way in which waits are played. An export advances frame by frame, while time stays paused. */
 export function passTimeWith(step: typeof passTime): void {
   passTime = step;
 }

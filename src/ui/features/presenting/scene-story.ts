@@ -1,4 +1,7 @@
-/** A scene's step with `follow` ends in the story of its request. The clicker walks through it, and its end has the answer. */
+/**
+ * A scene's step with `follow` ends by showing its request's path hop by hop, which is the request's "story". These
+ * functions let the clicker step through that story. Its end shows the answer to the step's question.
+ */
 import type { Step } from '../../../course/format/lesson.ts';
 import { requestToFollow } from '../../../course/steps/request-to-follow.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -20,7 +23,7 @@ export async function openStory(step: Step, began: Micros, at: 'first' | 'last',
   if (at === 'first') await showStoryStep(0);
 }
 
-/** The step that the page has yet to show. A quick second press counts from there. */
+/** The story step that has been requested but not yet painted. A quick second press counts from there. */
 let sought: { index: number } | null = null;
 
 /** Returns the index of the story's step in this direction, or null if there is none. */

@@ -1,4 +1,4 @@
-/** A stop without a cluster: a statement, a break, a question, or what the class needs to open a lesson. */
+/** A slide of a talk: a statement, a break, a question, or the link and QR code of a lesson. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Stop } from '../../../course/talks/talk.ts';
@@ -40,7 +40,7 @@ export default function Slide(): JSX.Element | null {
   );
 }
 
-/** The minutes of a statement or a question are only the speaker's plan. */
+/** Only a break or a lesson shows its minutes. Those of other slides are just the speaker's plan. */
 function Body({ stop: { kind, blocks, minutes } }: { stop: Stop }): JSX.Element {
   return (
     <div className="min-w-0 space-y-[0.5em] empty:hidden [&_img]:max-h-[9em] [&_pre]:text-[1rem] [&_table]:text-[0.8em] [&_table]:leading-tight">

@@ -1,4 +1,4 @@
-/** The window with the speaker notes: what to say now, what the next press does, and the stops to jump to. */
+/** The pop-up window with the speaker notes: what to say now, what the next click does, and where to jump to. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { plainText, textsOf } from '../../../course/format/blocks.ts';
@@ -12,7 +12,7 @@ import { RightAnswer } from './answers.tsx';
 import { destinations } from './destinations.ts';
 import { hasStep, usePresenter } from './presenter-state.ts';
 
-/** A scene's own note comes with its first step. */
+/** Returns the notes for a position of a talk. The notes of a whole scene come with its first step. */
 function notesAt({ stops }: Talk, { stop: index, step }: TalkPosition): string[] {
   const stop = stops[index]!;
   const blocks = [

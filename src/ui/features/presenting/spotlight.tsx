@@ -1,13 +1,11 @@
-/** The presenter's spotlight. */
+/** The presenter's spotlight, which the S key toggles. */
 import { type JSX, useLayoutEffect, useRef } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
 import { unzoomedSize } from '../../state/element-scale.ts';
 import type { Box } from '../../state/geometry.ts';
 import { type ObjectBoxes, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
 
-/** The radius of the spotlight around the pointer, in pixels. */
 const SPOT = 150;
-/** The margin of the spotlight around an object. */
 const MARGIN = 14;
 
 /** Dims everything but the selected object, else the hovered one, else a circle around the pointer. */

@@ -1,4 +1,4 @@
-/** Starts a scene's export and shows its progress. Being modal, it keeps the pointer and the clicker away from the scene. */
+/** Starts a scene's export and shows its progress. It is modal, so that no click can disturb the scene. */
 import { t } from '@lingui/core/macro';
 import { Images, Video } from 'lucide-react';
 import type { JSX } from 'react';

@@ -1,4 +1,4 @@
-/** Makes the files of the current scene: a zip of pictures, or a clip. */
+/** Exports the scene (scripted demo) that is being presented, as a zip of pictures or as a video clip. */
 import { t } from '@lingui/core/macro';
 import { zipSync } from 'fflate';
 import type { Scene } from '../../../../course/talks/scene.ts';

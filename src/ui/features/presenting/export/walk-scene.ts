@@ -1,4 +1,4 @@
-/** Takes the presenter through the current scene as a clicker does, so that an export shows what the class would see. */
+/** Clicks through the current scene (scripted demo), so that an export captures what the class would see. */
 
 import { t } from '@lingui/core/macro';
 import type { TalkPosition } from '../../../../course/talks/talk.ts';
@@ -17,6 +17,7 @@ import { passTimeWith } from '../scene-player.ts';
 import { showStoryStep } from '../scene-story.ts';
 
 interface Visitor {
+  /** Is called at each position where the scene waits for a click, once the page has been painted. */
   rest(position: TalkPosition): Promise<void>;
   /** Lets the time of a step's wait, or of a followed request's story, pass. Without it, the steps are skipped. */
   play?(until: Micros, onFrame: () => void): Promise<void>;
@@ -58,7 +59,7 @@ export async function walkScene({ signal, onProgress }: ExportJob, { rest, play 
     if (failure) throw new Error(failure);
   };
   setStepByStep(false);
-  // The player takes an error for the scene's failure, which `check` then reports.
+  // The player records an error here as the scene's failure, which `check` then throws.
   passTimeWith(play && ((until) => play(until, check)));
   try {
     for (const [index, position] of visited.entries()) {
