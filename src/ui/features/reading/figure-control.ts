@@ -1,4 +1,7 @@
-/** Runs in the figure of a lesson's page, which has opened the lesson's recording, and shows what the page asks for. */
+/**
+ * Runs inside the figure: the simulator in an iframe of a static lesson page, with the lesson's recording loaded. It
+ * receives cues (messages) from that page, and shows the requested part of the recording.
+ */
 
 import { useEffect } from 'react';
 import { FOLLOW_PARTS } from '../../../course/steps/step-parts.ts';
@@ -40,7 +43,7 @@ function followCues(): () => void {
     // The steps that the reader scrolls past meanwhile are skipped.
     showing = showing.then(() => (data === latest ? enter(data) : undefined)).catch(reportError);
   };
-  // Playing pauses at a time, at which the next step's first action may have happened too.
+  // Playback pauses at a time, when the next step's first action may have happened too. Seeking is exact.
   const unsubscribe = useCluster.subscribe(({ time }, before) => {
     if (before.time.playing && !time.playing && time.now === latest?.to.at) void lookAt(latest.to);
   });

@@ -1,4 +1,4 @@
-/** The messages from a lesson's page to its figure. Both come from one build, so these messages are not public. */
+/** The private messages between a static lesson page and its figure, which is the simulator in an iframe. */
 
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { LAYERS, PAGE_PARTS, type PagePart } from '../../../course/format/page-parts.ts';
@@ -8,23 +8,24 @@ import type { RequestRef } from '../../../protocol/request-story.ts';
 import { type StepSettings, settingsOf } from '../../player/play/step-settings.ts';
 import { type Subject, subjectOf } from './step-subject.ts';
 
+/** Describes how the figure shows one step of the lesson. */
 export interface FigureScene {
   settings: StepSettings;
   hidden: readonly PagePart[];
   subject: Subject;
   moments: StepPositions;
   request?: RequestRef;
-  /** The step follows a request, or something is done in it that takes time. */
+  /** True if the step follows a request, or has actions that take time. */
   canReplay: boolean;
 }
 
-/** The figure shows the moment `from`, and plays until `to`. */
+/** Tells the figure to seek to `from`, and to play until `to`. */
 export interface FigureCue {
   swarmscope: 'cue';
   scene: FigureScene;
   from: RunPosition;
   to: RunPosition;
-  /** If the scene has a request, the figure instead plays its story, or shows the end of that. */
+  /** If the scene has a request, the figure instead plays that request's path, or shows its end. */
   story?: 'played' | 'ended';
 }
 

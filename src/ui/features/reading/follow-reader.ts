@@ -1,4 +1,4 @@
-/** Runs in a lesson's page: loads its figure, and keeps it at the step that is being read. */
+/** Runs in a static lesson page. It loads the figure (the simulator in an iframe), and syncs it with the scrolling. */
 import type { FigureCue, FigureReport, FigureScene } from './figure-scene.ts';
 
 /** A step is being read once it has risen to this share of the text's visible height. */
@@ -9,7 +9,7 @@ export function startFigure(figure: HTMLElement): void {
   const frame = document.importNode(part<HTMLTemplateElement>('template').content, true).querySelector('iframe')!;
   const steps = [...document.querySelectorAll<HTMLElement>('.step')];
   let current: HTMLElement | undefined;
-  /** A click can make another step the current one, until this changes. */
+  /** The step at the reading line. A click can make another step the current one, until this one changes. */
   let inView: HTMLElement | undefined;
 
   const cue = (isReplay = false): void => {
@@ -59,7 +59,7 @@ function cueOf(step: HTMLElement, isReplay: boolean): FigureCue {
   const { began, opened, acted, ended } = scene.moments;
   const cue = { swarmscope: 'cue', scene } as const;
   if (isReplay && scene.canReplay) return { ...cue, from: began, to: ended, story: 'played' };
-  // The picture must not answer a prediction either.
+  // While the answer to a prediction is collapsed, the figure must not reveal it either.
   if (answerIn(step)?.open === false) return { ...cue, from: opened, to: opened };
   return { ...cue, from: prefersStill() ? ended : acted, to: ended, story: prefersStill() ? 'ended' : 'played' };
 }

@@ -1,4 +1,4 @@
-/** The list of the lessons that can be read. */
+/** The index of the static lesson pages. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { LessonSummary } from '../../../course/format/markdown/read-summary.ts';

@@ -1,4 +1,4 @@
-/** A lesson to read, with the place for its live figure. */
+/** A lesson as a static HTML page, with a figure in which the simulator replays the step that is being read. */
 import { t } from '@lingui/core/macro';
 import { ChevronUp, RotateCcw } from 'lucide-react';
 import type { JSX } from 'react';
@@ -85,7 +85,7 @@ function lastScene(lesson: Lesson, { steps }: RecordedLesson): FigureScene {
   };
 }
 
-/** `follow-reader.ts` brings it to life. Without `simulate`, it would steer the cluster of `serve` or `watch`. */
+/** `follow-reader.ts` loads the iframe. Without `simulate`, it would control the cluster of `serve` or `watch`. */
 function LiveFigure({ lesson, recording }: Pick<Props, 'lesson' | 'recording'>): JSX.Element {
   return (
     <figure className="live">

@@ -1,4 +1,4 @@
-/** The course as plain HTML. These components run only in Node.js, when the site is built (`tooling/reading`). */
+/** Renders the course as static HTML pages. These components run only in Node.js, when the site is built. */
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';

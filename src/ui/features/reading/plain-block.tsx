@@ -71,7 +71,7 @@ export function Listing({ children }: { children: ReactNode }): JSX.Element {
   );
 }
 
-/** A flag does not break at its dashes. */
+/** Wraps each flag in a span, so that no line breaks at its dashes. */
 export function CodeText({ text }: { text: string }): ReactNode[] {
   const parts = [...text.split(/(?<=^| )(-[\w-]+)/).entries()];
   return parts.map(([index, part]) => (index % 2 ? <span key={index}>{part}</span> : part));
@@ -107,7 +107,7 @@ function Span({ inline }: { inline: Inline }): ReactNode {
   }
 }
 
-/** The player's table is made of buttons. */
+/** A static quorum table. The lesson player's version is made of buttons. */
 function Quorums(): JSX.Element {
   const rows = [
     { name: t`Managers`, count: (managers: number) => managers },

@@ -1,4 +1,4 @@
-/** A still of the page that a step opens in the Browser. It can neither run nor fetch anything. */
+/** A static copy of the web page that a step opens in the Browser tab. It can neither run nor fetch anything. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { RecordedStep } from '../../../course/reading/recorded-lesson.ts';

@@ -1,8 +1,8 @@
-/** The script of the pages to read. They are complete without it, except for the figure. */
+/** The entry script of the static lesson pages. They work without it, except for the embedded simulator. */
 import { startFigure } from './follow-reader.ts';
 
 const figure = document.querySelector<HTMLElement>('.live');
-// The simulator must not take the line or the processor from the text.
+// The simulator loads last, so that it does not compete with the text for bandwidth or CPU.
 if (figure) void document.fonts.ready.then(() => requestAnimationFrame(() => setTimeout(() => startFigure(figure))));
 
 document.querySelector('#print')?.addEventListener('click', () => print());
@@ -16,7 +16,7 @@ for (const step of document.querySelectorAll('.step')) {
     });
 }
 
-// A definition unfolds in place. Its link would lead to the end of the page, and take the figure along.
+// A definition expands in place. Its link would scroll to the end of the page, and so change the figure's step.
 for (const term of document.querySelectorAll<HTMLAnchorElement>('.step a.term')) {
   const definition = Object.assign(document.createElement('span'), {
     className: 'definition',

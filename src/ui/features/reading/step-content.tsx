@@ -1,4 +1,4 @@
-/** A step to read: its text, its actions with their recorded output, and its prediction with a folded answer. */
+/** A step of a static lesson page: its text, its actions with recorded output, and its question and answer. */
 import { t } from '@lingui/core/macro';
 import { Clock3, Users, Zap } from 'lucide-react';
 import type { JSX } from 'react';

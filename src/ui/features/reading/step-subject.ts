@@ -1,12 +1,12 @@
-/** Works out what a step is about. A phone's figure has room for only a part of a view, and must show that part. */
+/** Finds the panel or objects that a lesson step is about, so that a small figure can scroll to them. */
 import { plainText, textsOf } from '../../../course/format/blocks.ts';
 import { blocksOf, type LessonPanel, type Step } from '../../../course/format/lesson.ts';
 import type { RecordedStep } from '../../../course/reading/recorded-lesson.ts';
 
 export interface Subject {
-  /** The tab of the view that the step is about. It goes before the names. */
+  /** The tab of the view that the step is about. It takes precedence over `names`. */
   panel?: LessonPanel;
-  /** Words that may name a node, service, task or network, the most telling first. */
+  /** Words that may name a node, service, task or network, the most relevant first. */
   names: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** Runs in the figure, and scrolls its view to the step's subject. A reader scrolls the text, and would not look for it. */
+/** Runs in the simulator that a static lesson page embeds, and scrolls its view to what the step is about. */
 import type { LessonPanel } from '../../../course/format/lesson.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { followedIn } from '../../state/followed.ts';
@@ -7,7 +7,7 @@ import { objectElements, watchObjectBoxes } from '../../views/canvas/objects/obj
 import { reveal } from '../../views/canvas/reveal.ts';
 import type { Subject } from './step-subject.ts';
 
-/** The elements of each tab, the most telling first. */
+/** The selectors of each tab's elements, the most relevant first. */
 const PANEL_PARTS: Partial<Record<LessonPanel, readonly string[]>> = {
   log: ['[data-log]'],
   messages: ['#raft-details'],
@@ -18,7 +18,7 @@ const PANEL_PARTS: Partial<Record<LessonPanel, readonly string[]>> = {
   reservations: ['#scheduler-history'],
 };
 
-/** Follows the subject while the picture changes, until the reader takes over. Returns a function that stops it. */
+/** Keeps the subject visible until the reader interacts with the figure. Returns a function that stops it. */
 export function keepInSight(subject: Subject): () => void {
   const stopWatching = watchObjectBoxes(() => show(elementsOf(subject)));
   const listeners = new AbortController();
@@ -49,21 +49,19 @@ function drawn(names: readonly string[]): Element[] {
   return names.flatMap((name) => {
     const object = namedObject(snapshot, name, theme);
     if (!object) return [];
-    // A service's tasks say more than its row in the list, and its box stands in for a task that is not drawn.
+    // Prefers a service's tasks to its row in the list. A task that is not drawn falls back to its service.
     const choices = [object.parts, [object.ref], object.owner ? [object.owner] : []];
     const found = choices.map((refs) => refs.flatMap((ref) => elements.get(ref)?.element ?? []));
     return found.find(({ length }) => length > 0) ?? [];
   });
 }
 
-/** Scrolls everything around the first element, from the inside out. */
+/** Scrolls each scrollable ancestor of the first element, from the inside out. */
 function show(elements: readonly Element[]): void {
   for (let around = elements[0]?.parentElement; around; around = around.parentElement) {
     if (around.scrollHeight <= around.clientHeight || getComputedStyle(around).overflowY !== 'auto') continue;
     const inside = elements.filter((element) => around.contains(element));
-    reveal(
-      around,
-      inside.map((element) => element.getBoundingClientRect()),
-    );
+    const boxes = inside.map((element) => element.getBoundingClientRect());
+    reveal(around, boxes);
   }
 }

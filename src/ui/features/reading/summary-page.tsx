@@ -1,4 +1,4 @@
-/** Essentials on two sides of paper: the recaps, and then what a student looks up. All its text comes from the lessons. */
+/** A printable two-page summary of the core lessons: their recaps, a glossary and the commands that they use. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Block } from '../../../course/format/blocks.ts';
@@ -62,7 +62,7 @@ export function SummaryPage({
   );
 }
 
-/** A recap's paragraph counts if it stresses a term. The others lead on to further reading. */
+/** Returns a lesson's recap. Paragraphs without a bold term only suggest further reading, and are left out. */
 function pointsOf(lesson: Lesson): Block[] {
   return readableSteps(lesson)
     .flatMap(({ kind, blocks }) => (kind === 'recap' ? blocks : []))

@@ -1,4 +1,4 @@
-/** The definitions of the terms that a page links to. */
+/** The glossary of a static lesson page, with the terms that the page links to. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { textsOf } from '../../../course/format/blocks.ts';
@@ -6,7 +6,7 @@ import type { Lesson } from '../../../course/format/lesson.ts';
 import { glossary, TERM_IDS, type TermId } from '../../../course/glossary/glossary.ts';
 import { readableSteps } from '../../../course/reading/readable.ts';
 
-/** In the order of the glossary, where each builds on those before it. */
+/** Returns the terms that the lessons use, in glossary order, where each builds on those before it. */
 export function termsOf(lessons: readonly Lesson[]): TermId[] {
   const inlines = lessons.flatMap(readableSteps).flatMap(({ blocks }) => blocks.flatMap(textsOf).flat());
   return TERM_IDS.filter((id) => inlines.some((inline) => inline.kind === 'term' && inline.term === id));
