@@ -1,4 +1,7 @@
-/** Offers the files that a command lacks. They join the sheet's folder, so that Start over and Share have them too. */
+/**
+ * Offers ways to supply a file that a command of a lab sheet (an imported tutorial) is missing. The files are added to
+ * the sheet's folder, so that Start over and Share include them.
+ */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { splitCommands } from '../../../course/sheets/commands.ts';
@@ -16,13 +19,13 @@ import { addFiles, useSheet } from '../../player/sheet/sheet-store.ts';
 import { showActivityNote } from '../../state/activity/activity.ts';
 import { useAttempt } from './use-attempt.ts';
 
-/** A label with a path or a host may need two lines. */
+/** Lets a button's label wrap, because one with a path or a host may need two lines. */
 export const WRAPS = 'h-auto! min-h-6 max-w-full py-0.5 text-left whitespace-normal!';
 
 interface Props {
   part: SheetPart;
   lack: Lack;
-  /** The terminal's. */
+  /** The working directory in which the command ran. */
   directory: string;
   onSupplied(): void;
 }

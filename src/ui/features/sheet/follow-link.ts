@@ -1,4 +1,4 @@
-/** Follows a link to a heading or to another page of the tutorial, which continues on the same cluster. */
+/** Follows a link in a lab sheet (an imported tutorial) to a heading, or to another page on the same cluster. */
 import { t } from '@lingui/core/macro';
 import { isInit, isJoin } from '../../../course/sheets/command-shapes.ts';
 import { blockAt, isSamePage } from '../../../course/sheets/pages.ts';
@@ -16,7 +16,7 @@ import { noteUserWork } from '../../state/stored-work.ts';
 
 const PROVISIONING_SECONDS = 120;
 
-/** The link stands on the page `from`. `source` is the target's text, if the user has chosen its file. Rejects with a message for the user. */
+/** `from` is the link's page, and `source` the text of a file that the user chose. Rejects with a user message. */
 export async function followLink(target: URL, from: number, source?: string): Promise<void> {
   const { signal } = useActivity.getState();
   const indexOf = (location: string): number =>
@@ -41,7 +41,7 @@ const usesSwarm = ({ parts }: Sheet): boolean =>
       kind === 'command' && /\bdocker(-machine| (swarm|node|service|stack|secret|config))\b/.test(text),
   );
 
-/** A new page goes in front of the added ones that the page `from` lists after it, and otherwise last. */
+/** Returns a new page's index: before the pages that the page `from` links to after it, and otherwise last. */
 function placeOf(page: SheetPage, from: number, { saved, sheet }: Open): number {
   const locations = locationsOf(saved);
   const listed = sheet.pages[from]!.links.flatMap((href) =>

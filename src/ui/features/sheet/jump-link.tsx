@@ -1,4 +1,4 @@
-/** A link to a heading, or to another page of the tutorial. */
+/** A link in a lab sheet to a heading or another page. If the page cannot be fetched, it asks for its file. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ChosenFile } from '../../components/chosen-files.ts';

@@ -1,4 +1,7 @@
-/** One part of a code block: its host, its button, and its text with this swarm's values. */
+/**
+ * The card for a part of a lab sheet (an imported tutorial). A part is a piece of a code block: commands to run, a file
+ * to save, or sample output. The card shows its host, its button, and its text with this swarm's values.
+ */
 import { t } from '@lingui/core/macro';
 import { Check, Pencil, Play, Save, Square } from 'lucide-react';
 import { type JSX, useState } from 'react';
@@ -17,7 +20,7 @@ import { runPart, stopPart } from './run-part.ts';
 import { useTrouble } from './use-trouble.ts';
 import { ValueForm } from './value-form.tsx';
 
-/** A join token would fill three lines. */
+/** Longer join tokens are shortened, because one would fill three lines. */
 const LONGEST_VALUE = 24;
 
 export function PartCard({ part }: { part: SheetPart }): JSX.Element {

@@ -1,4 +1,4 @@
-/** Corrects a part of a sheet: what it is, its text, and a file's name. The sheet's own file stays as it is. */
+/** Lets the user correct a part (code block) of a lab sheet: its kind, text and file name. The source is unchanged. */
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useEffect, useRef, useState } from 'react';
 import type { SheetPart } from '../../../course/sheets/sheet.ts';

@@ -1,4 +1,7 @@
-/** Says under a part what it is waiting for, how it has failed and what may help, or what the trial has found. */
+/**
+ * The notes below a part (code block) of a lab sheet: a question that its run waits for, its failure with remedies, its
+ * progress, or its result in the trial, which is a dry run of the whole sheet.
+ */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { splitCommands } from '../../../course/sheets/commands.ts';
@@ -17,7 +20,7 @@ import { runPart, skipCommand } from './run-part.ts';
 import type { ShownTrouble } from './use-trouble.ts';
 import { ValueForm } from './value-form.tsx';
 
-/** Returns how a part has ended, unless Undo has taken that back. */
+/** Returns the result of a part's last run, unless Undo has taken that run back. */
 export function useEnd(id: string): PartEnd | undefined {
   const end = useSheet(({ ends }) => ends[id]);
   return useCluster((state) => (end && !isUndone(state, end.serial) ? end : undefined));

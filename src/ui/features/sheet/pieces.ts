@@ -1,4 +1,7 @@
-/** Fills a sheet's texts with the values of the cluster that is shown. */
+/**
+ * Replaces placeholders in the text of a lab sheet, such as IP addresses and join tokens, with the values of the
+ * current cluster. The result is a list of pieces, each either literal text or a substituted value.
+ */
 import { useMemo } from 'react';
 import { create } from 'zustand';
 import { fillIn } from '../../../course/sheets/fill-in.ts';
@@ -27,11 +30,11 @@ export function piecesOf(
 
 const REFRESH_MS = 400;
 
-/** A long sheet has hundreds of parts, which must not all be asked about every snapshot. */
+/** Counts throttled snapshots, because a long sheet has hundreds of parts that must not update on each one. */
 const useRefreshes = create(() => 0);
 useCluster.subscribe(throttled(() => useRefreshes.setState((count) => count + 1), REFRESH_MS));
 
-/** The result keeps its identity while the values stay the same. `unchosen` is the key of a value that is yet to be chosen. */
+/** Keeps its result's identity while the values stay the same. `unchosen` is the key of a value yet to be chosen. */
 export function usePieces(text: string, host: string, unchosen?: string): FilledPiece[] {
   const open = useSheet((state) => state.open);
   const select = useMemo(() => {

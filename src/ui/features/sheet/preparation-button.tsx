@@ -1,4 +1,4 @@
-/** Offers the step that a sheet has left out. Its commands show in the terminal, as those of any button do. */
+/** Offers to run a setup step that a lab sheet has left out, after a command failed for lack of it. */
 import type { JSX } from 'react';
 import { type Preparation, preparationFor } from '../../../course/sheets/running/preparations.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
@@ -10,7 +10,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { WRAPS } from './file-remedies.tsx';
 import { useAttempt } from './use-attempt.ts';
 
-/** Time skips to the end of each step, by at most this much. */
+/** The most virtual time that is skipped while waiting for one command. */
 const STEP_SECONDS = 120;
 
 interface Props {

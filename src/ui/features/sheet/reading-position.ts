@@ -1,4 +1,4 @@
-/** Keeps the reader's place in a sheet across reloads and layouts, and lets a clicker turn its pages. */
+/** Keeps the scroll position of a lab sheet across reloads and layout changes, and lets a clicker page through it. */
 import { type RefObject, useLayoutEffect } from 'react';
 import { onClicker } from '../../actions/clicker.ts';
 import { moveActivity, useActivity } from '../../state/activity/activity.ts';
@@ -9,7 +9,7 @@ const SAVE_MS = 500;
 /** A page turn leaves the last lines in sight. */
 const PAGE_SHARE = 0.8;
 
-/** The place is the index of the topmost block, plus the share of it that has been scrolled past. */
+/** The position is the index of the topmost block, plus the fraction of it that has been scrolled past. */
 export function useReadingPosition(ref: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const text = ref.current!;

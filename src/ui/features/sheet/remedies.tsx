@@ -1,4 +1,4 @@
-/** The ways on from a command that has failed: supply or prepare what it lacks, choose another host, edit it or skip it. */
+/** The buttons below a failed command of a lab sheet: supply what is missing, use another host, edit or skip. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
@@ -25,7 +25,7 @@ import { runPart, skipCommand } from './run-part.ts';
 import { ValueForm } from './value-form.tsx';
 
 const MOST_CHOICES = 4;
-/** Such a command waits for Run after another name was chosen, so that the user first sees what it would remove. */
+/** Destructive commands are not retried after a name is replaced, so that the user first sees what they affect. */
 const REMOVES = /\b(rm|remove|kill|stop|demote|disconnect|drain)\b/;
 
 export const lacksFiles = (lack: Lack | undefined): lack is Lack =>
@@ -35,7 +35,7 @@ const numberOf = (name: string): string | undefined => /\d+$/.exec(name)?.[0];
 
 const runsContainers = ({ containers }: MachineView): boolean => containers.some(({ state }) => state === 'running');
 
-/** The hosts that have what the command's own host lacks. */
+/** For each kind of missing dependency, tests whether a host has it. */
 const HAS_IT: Partial<Record<Lack['kind'], (machine: MachineView, name: string) => boolean>> = {
   manager: ({ role }) => role === 'manager',
   worker: ({ role }) => role === 'worker',
@@ -101,7 +101,7 @@ function StartButtons({ host, onStarted }: { host: string; onStarted(): void }):
   return stopped.map((node) => <Button key={node} size="small" onClick={() => start(node)}>{t`Start ${node}`}</Button>);
 }
 
-/** The part keeps the host that is chosen. */
+/** Offers to run the part (code block) on another host, which it then keeps. */
 export function HostButtons({
   part,
   hosts,
@@ -122,7 +122,7 @@ export function HostButtons({
     ));
 }
 
-/** The part keeps the new wording. */
+/** Offers to run a corrected form of the command, which the part then keeps. */
 export function RewordButton({
   part,
   command,
@@ -152,16 +152,12 @@ interface FailedCommand {
   lack: Lack;
 }
 
+/** Links to an earlier block that has not run, if the failed command probably depends on it. */
 function Cause({ part, command, lack }: Omit<FailedCommand, 'lack'> & { lack: Lack | undefined }): JSX.Element | null {
   const cause = useSheet(({ open, ends }) => {
     const parts = open?.sheet.parts ?? [];
-    const above = parts.slice(
-      0,
-      Math.max(
-        0,
-        parts.findIndex(({ id }) => id === part.id),
-      ),
-    );
+    const index = parts.findIndex(({ id }) => id === part.id);
+    const above = parts.slice(0, Math.max(0, index));
     const isUnmet = ({ id, kind }: SheetPart): boolean =>
       kind !== 'output' && ['open', 'skipped'].includes(statusOf(ends[id]));
     return causeOf(command, lack, above.filter(isUnmet))?.id;
@@ -179,7 +175,7 @@ function Cause({ part, command, lack }: Omit<FailedCommand, 'lack'> & { lack: La
   );
 }
 
-/** Offers other names for one that this swarm lacks, if the sheet's own wording has that name. */
+/** Offers replacements for a name that the sheet uses but this swarm does not have. */
 function Candidates({ part, command, lack, onChosen }: FailedCommand & { onChosen(): void }): JSX.Element | null {
   const key = choiceKey(lack);
   const [isTyping, setTyping] = useState(false);

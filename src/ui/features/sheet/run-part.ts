@@ -1,4 +1,4 @@
-/** Carries out a part of a sheet: types its commands one after the other until one fails, or saves its file. */
+/** Runs a part (code block) of a lab sheet: types its commands in turn until one fails, or saves its file. */
 
 import { t } from '@lingui/core/macro';
 import { obsoleteChoices } from '../../../course/sheets/chosen-values.ts';
@@ -34,8 +34,8 @@ import { piecesOf, valuesIn } from './pieces.ts';
 const INTERRUPTED = 130;
 
 /**
- * If the terminal is busy, a run can ask the user, end its command, or type into that, as into a container's shell. If a
- * file is in the way, it can ask or replace it.
+ * Says what a run does if the terminal is busy: ask the user, interrupt its command, or type into that command, as into
+ * a container's shell. If a file would be overwritten, the run can ask or replace it.
  */
 export type WhenBlocked = 'ask' | 'interrupt' | 'type' | 'replace';
 
@@ -81,33 +81,33 @@ class PartRunner {
   readonly #run: PartRun = { is: 'running' };
   readonly #jumps = useCluster.getState().actions.jumps;
   readonly #signal = useActivity.getState().signal;
-  /** How the part has ended before. */
-  readonly #earlier: PartEnd | undefined;
-  /** These fields are kept however the part ends. */
-  readonly #sofar: Pick<PartEnd, 'note' | 'isSkipped' | 'isUnsure' | 'deployed'> = {};
+  /** The result of the part's previous run. */
+  readonly #previousResult: PartEnd | undefined;
+  /** The fields that this run has collected so far. They go into its result, however it ends. */
+  readonly #collected: Pick<PartEnd, 'note' | 'isSkipped' | 'isUnsure' | 'deployed'> = {};
 
   constructor(part: SheetPart, from: number, whenBlocked: WhenBlocked) {
     this.next = from;
     this.#part = part;
     this.#steps = stepsOf(part);
     this.#whenBlocked = whenBlocked;
-    this.#earlier = endOf(part.id);
-    const { note, isSkipped, isUnsure, deployed } = (from > 0 && this.#earlier) || {};
-    Object.assign(this.#sofar, { note, isSkipped, isUnsure, deployed });
+    this.#previousResult = endOf(part.id);
+    const { note, isSkipped, isUnsure, deployed } = (from > 0 && this.#previousResult) || {};
+    Object.assign(this.#collected, { note, isSkipped, isUnsure, deployed });
     changePart(part.id, { is: 'started', run: this.#run });
   }
 
-  /** A run that the user has stopped still says how far it got, unless another has begun or time has jumped. */
+  /** False once another run has begun or time has jumped. A stopped run is still current, and records its result. */
   get #isCurrent(): boolean {
     const run = useSheet.getState().runs[this.#part.id] ?? this.#run;
     return run === this.#run && !this.#signal.aborted && useCluster.getState().actions.jumps === this.#jumps;
   }
 
-  get #isWanted(): boolean {
+  get #shouldContinue(): boolean {
     return this.#isCurrent && useSheet.getState().runs[this.#part.id] === this.#run;
   }
 
-  /** `question` is what the run waits for. */
+  /** Records the run's result. `question` is what the run waits for the user to answer. */
   end(ending: Ending, question?: PartRun): void {
     const { id } = this.#part;
     const { serial } = useCluster.getState().actions;
@@ -115,7 +115,7 @@ class PartRunner {
       if (useSheet.getState().runs[id] === this.#run) changePart(id, { is: 'abandoned' });
       return;
     }
-    changePart(id, { is: 'ended', end: { ...this.#sofar, ...ending, serial }, question });
+    changePart(id, { is: 'ended', end: { ...this.#collected, ...ending, serial }, question });
     if (ending.failure) revealBlock({ part: id, hasFailed: true });
     // On a phone, the terminal has taken the sheet's place.
     if ((ending.failure || question) && isPhoneNow()) expandPanel('lesson');
@@ -128,21 +128,21 @@ class PartRunner {
   async carryOut(): Promise<void> {
     const { kind, host } = this.#part;
     // The user may have supplied what the command lacked.
-    const { lack, directory = '', next: failed } = this.#earlier ?? {};
+    const { lack, directory = '', next: failed } = this.#previousResult ?? {};
     if (failed === this.next)
       await this.#repair(
         repairFor(lack, this.#steps[failed] ?? '', { directory, unset: [] }, this.#document, this.#part),
       );
     while (this.next < this.#steps.length) {
       const snapshot = await latestSnapshot();
-      if (!this.#isWanted) return this.#pause();
+      if (!this.#shouldContinue) return this.#pause();
       const machine = machineNamed(snapshot, host);
       const node = host;
       if (!machine)
         throw new Error(t`${node} does not exist yet. Run the steps before this one, or choose another host.`);
       if (!machine.power)
         return this.end({ failure: t`${node} is powered off.`, next: this.next, lack: { kind: 'power', name: host } });
-      this.#dropNeedlessChoices(snapshot);
+      this.#dropObsoleteChoices(snapshot);
       const pieces = piecesOf(this.#steps[this.next]!, host, snapshot);
       const text = filledText(pieces);
       const { next } = this;
@@ -151,10 +151,10 @@ class PartRunner {
       ensureSession(host);
       if (kind === 'file') return this.#save(text, snapshot);
       const { command } = await call({ call: 'running-command', host });
-      if (!this.#isWanted) return this.#pause();
+      if (!this.#shouldContinue) return this.#pause();
       if (command !== null && this.#whenBlocked === 'ask') return this.#pause({ is: 'blocked', command, next });
       if (command !== null) setPlaying(true);
-      if (command !== null && this.#whenBlocked === 'type') return this.#typeTheRest();
+      if (command !== null && this.#whenBlocked === 'type') return this.#typeIntoProgram();
       if (command !== null) send({ type: 'terminal-interrupt', host });
       const ending = await this.#runCommand(text, snapshot);
       if (ending) return this.end(ending);
@@ -169,7 +169,7 @@ class PartRunner {
   async #save(text: string, snapshot: Snapshot): Promise<void> {
     const { host, path } = this.#part;
     const stored = (await call({ call: 'read-file', host, path })).text?.trim();
-    if (!this.#isWanted) return this.#pause();
+    if (!this.#shouldContinue) return this.#pause();
     const isListed = (part: SheetPart): boolean =>
       part.kind === 'file' && filledText(piecesOf(part.text, host, snapshot))?.trim() === stored;
     if (stored && this.#whenBlocked === 'ask' && !useSheet.getState().open!.sheet.parts.some(isListed))
@@ -177,12 +177,12 @@ class PartRunner {
     this.end({ failure: (await call({ call: 'save-file', host, path, text })).failure ?? '' });
   }
 
-  #dropNeedlessChoices(snapshot: Snapshot): void {
+  #dropObsoleteChoices(snapshot: Snapshot): void {
     for (const key of obsoleteChoices(this.#document.values, snapshot)) setValue(key, '');
   }
 
-  /** The running program gets the lines, so how they end is not known. */
-  #typeTheRest(): void {
+  /** Sends the remaining lines to the program that is running, so their outcome is unknown. */
+  #typeIntoProgram(): void {
     const { host } = this.#part;
     showTerminal(host);
     for (const step of this.#steps.slice(this.next)) {
@@ -196,7 +196,7 @@ class PartRunner {
     });
   }
 
-  /** Resolves to how the part ends with this command, unless it goes on. */
+  /** Runs one command. Resolves to the part's result if the run ends here, and to undefined if it goes on. */
   async #runCommand(text: string, before: Snapshot): Promise<Ending | undefined> {
     const { host } = this.#part;
     const { next } = this;
@@ -205,7 +205,7 @@ class PartRunner {
     const stopListening = onCommandNeedsTime(() => setPlaying(true), this.#signal);
     const status = await runInTerminal(host, text).finally(catchUp).finally(stopListening);
     if (!this.#isCurrent) return { failure: '', next };
-    const isStopped = status === INTERRUPTED || !this.#isWanted;
+    const isStopped = status === INTERRUPTED || !this.#shouldContinue;
     const { trace } = await call({ call: 'trace-command', host, command: text });
     if (!this.#isCurrent) return { failure: '', next };
     // Stop ends only the wait for a service. The cluster then shows whether it starts.
@@ -218,10 +218,10 @@ class PartRunner {
     const { outcome, reason, error, lack } = judgeCommand(text, status === 0 || isStopped, trace, printed);
     if (outcome !== 'fails') {
       const after = await latestSnapshot();
-      if (this.#isCurrent) this.#dropNeedlessChoices(after);
-      this.#sofar.deployed = [...(this.#sofar.deployed ?? []), ...deployedBy(text, before, after)];
-      if (outcome === 'works') this.#sofar.note ||= reason;
-      else Object.assign(this.#sofar, { note: reason, isUnsure: true });
+      if (this.#isCurrent) this.#dropObsoleteChoices(after);
+      this.#collected.deployed = [...(this.#collected.deployed ?? []), ...deployedBy(text, before, after)];
+      if (outcome === 'works') this.#collected.note ||= reason;
+      else Object.assign(this.#collected, { note: reason, isUnsure: true });
       this.next++;
       return isStopped && this.next < this.#steps.length ? { failure: '', next: this.next } : undefined;
     }
@@ -233,7 +233,7 @@ class PartRunner {
     return { failure, next, lack: isMisplaced ? { kind: 'manager', name: '' } : lack, directory: trace.directory };
   }
 
-  /** Resolves to false if that changes nothing. */
+  /** Applies an automatic repair, such as supplying a file. Resolves to false if that changes nothing. */
   async #repair(repair: Repair | undefined): Promise<boolean> {
     const { host } = this.#part;
     if (repair?.kind === 'files') return (await call({ call: 'supply-files', host, files: repair.files })).written > 0;
@@ -241,7 +241,7 @@ class PartRunner {
       const { path, text } = repair;
       const { failure } = await call({ call: 'save-file', host, path, text });
       if (failure) throw new Error(failure);
-      this.#sofar.note ||= t`There is no internet here, so ${path} comes from the sheet's files.`;
+      this.#collected.note ||= t`There is no internet here, so ${path} comes from the sheet's files.`;
       this.next++;
       return true;
     }

@@ -1,4 +1,4 @@
-/** Changes the guesses about a sheet's hosts, and takes the folder that it would clone. Both start the sheet over. */
+/** The dialog that sets a lab sheet's hosts, and takes the folder that it would clone. Both restart the sheet. */
 import { plural, t } from '@lingui/core/macro';
 import { FolderOpen } from 'lucide-react';
 import { type FormEvent, type JSX, useEffect, useState } from 'react';

@@ -1,4 +1,4 @@
-/** One block of a sheet. All of it is plain data, so none of the sheet's HTML reaches the page. */
+/** Renders the blocks of a lab sheet (an imported tutorial). They are plain data, so no HTML reaches the page. */
 import { t } from '@lingui/core/macro';
 import { Image } from 'lucide-react';
 import { type JSX, memo } from 'react';

@@ -1,4 +1,4 @@
-/** The column of a lab sheet: its title, its contents and tools, and one scrolling text. */
+/** The side panel of a lab sheet, an imported tutorial whose code blocks run in the simulated cluster. */
 
 import { t } from '@lingui/core/macro';
 import { ChevronDown, Ellipsis } from 'lucide-react';
@@ -18,7 +18,7 @@ import { Blocks } from './sheet-block.tsx';
 import { Browse } from './sheet-text.tsx';
 import { TrialDialog } from './trial-dialog.tsx';
 
-/** The row of buttons precedes the sheet's blocks. */
+/** The number of elements before the sheet's first block: one row of buttons. */
 const BEFORE_BLOCKS = 1;
 
 interface Props {
@@ -32,7 +32,7 @@ export function SheetPanel(props: Props): JSX.Element | null {
   return open && <OpenSheet {...open} {...props} />;
 }
 
-/** Brings a block's remedies into sight, unless the reader has gone elsewhere. */
+/** Scrolls to the bottom of a failed block, where its remedies are, unless the reader has scrolled elsewhere. */
 function revealEnd(card: Element | null | undefined, text: Element): void {
   const [own, { bottom }] = [card?.getBoundingClientRect(), text.getBoundingClientRect()];
   if (own && own.top < bottom && own.bottom > bottom) card?.scrollIntoView({ block: 'end' });

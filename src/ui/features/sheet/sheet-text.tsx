@@ -1,4 +1,4 @@
-/** The running text of a sheet. Besides a lesson's, it has links into the cluster and commands within a sentence. */
+/** Renders the prose of a lab sheet: a lesson's inline markup, plus links into the cluster and inline commands. */
 import { t } from '@lingui/core/macro';
 import { Play } from 'lucide-react';
 import { createContext, type JSX, useContext, useState } from 'react';
@@ -15,7 +15,7 @@ import { piecesOf, type Value, valuesIn } from './pieces.ts';
 import { runPart } from './run-part.ts';
 import { ValueForm } from './value-form.tsx';
 
-/** Opens an address in the Browser tab, which is another feature. */
+/** Provides the function that opens a URL in the Browser tab. Features cannot import each other. */
 export const Browse = createContext<((url: string) => void) | null>(null);
 
 export function Prose({ text }: { text: SheetText }): JSX.Element[] {
@@ -26,13 +26,13 @@ export function Prose({ text }: { text: SheetText }): JSX.Element[] {
     const saved = useSheet.getState().open?.saved;
     const ownPage = inline.kind === 'link' && saved ? ownPageAt(inline.url, saved) : null;
     if (ownPage) return <JumpLink key={index} text={inline.text} href={ownPage} page={0} />;
-    // In a sheet, bold text only happens to be the name of an object.
+    // A lesson links bold text to the object of that name. In a sheet, such a match would be an accident.
     if (inline.kind === 'strong') return <strong key={index}>{inline.text}</strong>;
     return <LessonText key={index} text={[inline]} />;
   });
 }
 
-/** Once it has been run, it is a card like any other, so that its host and text can be corrected. */
+/** A command within a sentence. Once run, it becomes a full card, so that its host and text can be corrected. */
 function InlineCommand({ part }: { part: SheetPart }): JSX.Element {
   const [isUsed, setUsed] = useState(false);
   const { host, text: command } = part;

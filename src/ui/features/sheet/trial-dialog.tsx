@@ -1,4 +1,4 @@
-/** Has the worker play a sheet on a cluster of its own, and lists the blocks that do not simply work. */
+/** The trial is a dry run of a lab sheet on a separate cluster. This dialog runs it and lists the problem blocks. */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import type { Sheet, SheetDocument, SheetPart } from '../../../course/sheets/sheet.ts';
@@ -123,7 +123,7 @@ function Consequences({ rows }: { rows: readonly Row[] }): JSX.Element | null {
   );
 }
 
-/** Returns null while the sheet is being played. */
+/** Runs the trial. Returns null until it has ended. */
 function useTrial(document: SheetDocument): { failure?: string } | null {
   const [end, setEnd] = useState<{ failure?: string } | null>(null);
   useEffect(() => {

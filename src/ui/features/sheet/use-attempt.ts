@@ -1,11 +1,11 @@
-/** The state of a click whose work takes time and can fail. */
+/** A hook that runs an asynchronous action of a lab sheet, and tracks whether it is busy or has failed. */
 import { useState } from 'react';
 import { useActivity } from '../../state/activity/activity.ts';
 
 interface Attempt {
   isBusy: boolean;
   error: Error | null;
-  /** Does nothing while an earlier attempt is busy. The signal ends with the sheet. */
+  /** Does nothing while an earlier attempt is busy. The signal aborts when the sheet is closed. */
   attempt(work: (signal: AbortSignal) => Promise<unknown>): void;
 }
 

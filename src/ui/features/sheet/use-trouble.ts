@@ -1,4 +1,4 @@
-/** Says what is wrong with the services and containers that a part has deployed. */
+/** Reports why a service or container that a part (code block) of a lab sheet has deployed does not start. */
 
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/react/shallow';
@@ -13,7 +13,7 @@ export type ShownTrouble = { id: string; reason: string; advice?: string | undef
 
 const NO_TROUBLE: ShownTrouble = { id: '', reason: '' };
 
-/** A part does not get its tick when a later one changes or removes what could not start. */
+/** The problem persists if a later part changes or removes the failing object, so the part is not marked done. */
 export function useTrouble({ id, text }: SheetPart, end: PartEnd | undefined): ShownTrouble {
   const { deployed = [], trouble: earlier } = end ?? {};
   const shown = useCluster(

@@ -1,4 +1,4 @@
-/** Asks for the value that takes the place of a placeholder, or of something from the author's own swarm. */
+/** Asks for the value that replaces a placeholder in a lab sheet, or a name or address from the author's swarm. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button } from '../../components/button.tsx';
