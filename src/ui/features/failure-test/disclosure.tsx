@@ -1,3 +1,4 @@
+/** A collapsible section of the failure test's report. */
 import { ChevronRight } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
 

@@ -1,4 +1,4 @@
-/** A folded list of experiments, each of which can be watched. */
+/** A collapsible list of the failure test's experiments (one fault each), with a button that replays each one. */
 import { t } from '@lingui/core/macro';
 import { Play } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';

@@ -1,4 +1,4 @@
-/** Saves the report as a file, in the formats of `swarmscope check`. */
+/** The menu that downloads the failure test's report, in the formats of `swarmscope check`. */
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';

@@ -1,4 +1,7 @@
-/** The side panel of the failure test: its progress while it runs, and then its report. */
+/**
+ * The side panel of the failure test, which runs experiments (one fault each) on copies of the cluster. The panel shows
+ * the progress, and then the report.
+ */
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 import type { FailureReport, FailureTestProgress } from '../../../protocol/failure-test.ts';
@@ -26,7 +29,7 @@ import { ProblemList } from './problem-list.tsx';
 import type { AppliesFixes } from './remedies.tsx';
 import { ReportScope } from './report-scope.tsx';
 
-/** `notice` is mounted anew with each report, above it. */
+/** `notice` is shown above the report, and is mounted again for each new report. */
 export function FailureTestPanel({
   onShowPlace,
   onApply,
@@ -105,11 +108,8 @@ const numbered = (number: number, total: number, title: string): string => t`${n
 
 function Progress({ progress: { done, total, title, isRemedy } }: { progress: FailureTestProgress }): JSX.Element {
   // The first experiment only starts the services, and the report does not count it among the failures.
-  const text = isRemedy
-    ? numbered(done + 1, total, title)
-    : done > 0
-      ? numbered(done, total - 1, title)
-      : title || t`Copying the cluster`;
+  const experimentText = done > 0 ? numbered(done, total - 1, title) : title || t`Copying the cluster`;
+  const text = isRemedy ? numbered(done + 1, total, title) : experimentText;
   return (
     <div className="space-y-2 px-1">
       <ProgressBar
@@ -126,7 +126,10 @@ function Progress({ progress: { done, total, title, isRemedy } }: { progress: Fa
   );
 }
 
-/** In the branch of an experiment a node may be dead, but the user may also have tried a remedy there. Only they know. */
+/**
+ * Reruns the test. While an experiment is replayed, it asks which cluster to test: the replay's branch may have a dead
+ * node, but the user may also have tried a remedy there.
+ */
 function RunAgain({ result }: { result: TestResult | null }): JSX.Element {
   const isWatching = useCluster(({ branch }) => result?.watched[branch] !== undefined);
   if (!isWatching) return <Button size="small" onClick={() => void runFailureTest()}>{t`Run again`}</Button>;
@@ -137,7 +140,7 @@ function RunAgain({ result }: { result: TestResult | null }): JSX.Element {
   return <Menu size="small" placement="bottom end" sections={[{ items }]}>{t`Run again`}</Menu>;
 }
 
-/** Says so if the picture does not show the cluster that the report describes. */
+/** Shows a notice if the cluster on screen is not the one that the report describes. */
 function Standing({ result: { report, branch, isOutdated, watched } }: { result: TestResult }): ReactNode {
   const shownBranch = useCluster((state) => state.branch);
   const title = report.experiments.find(({ id }) => id === watched[shownBranch])?.title;

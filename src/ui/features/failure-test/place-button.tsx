@@ -1,3 +1,4 @@
+/** The button that opens the line of the stack file to which a finding of the failure test refers. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { FilePlace } from '../../../protocol/failure-test.ts';

@@ -1,4 +1,4 @@
-/** The titles of all problems, and below them the selected one, so that a long diff pushes no title out of sight. */
+/** Lists the failure test's problems. The selected one's details follow the list, so a long diff hides no title. */
 import { plural, t } from '@lingui/core/macro';
 import { OctagonX, TriangleAlert } from 'lucide-react';
 import type { JSX } from 'react';
@@ -73,7 +73,7 @@ function Details({ problem, report, onShowPlace, onApply }: Props & { problem: P
         {others.length > 0 && (
           <Disclosure summary={<span className="line-clamp-2">{t`Also affected: ${names}`}</span>}>{others}</Disclosure>
         )}
-        {/* Advice often refers to the cause, and without a fix there is room for it. */}
+        {/* Advice often refers to the cause, and without a fix there is space for it. */}
         {causes.length > 0 && (
           <Disclosure summary={t`Why it happens`} isOpen={!problem.fix}>
             <Sentences texts={causes} />

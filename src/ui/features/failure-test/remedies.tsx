@@ -1,4 +1,4 @@
-/** The remedies of a problem. A change that was tried is kept apart from advice that was not. */
+/** Shows how to fix a problem of the failure test: a change that was tested on a copy, and untested advice. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Fix, Problem } from '../../../protocol/failure-test.ts';
@@ -57,7 +57,7 @@ export function Remedies({ problem, onApply }: AppliesFixes & { problem: Problem
   );
 }
 
-/** A remedy names its services unless it is for all `total` of them. */
+/** Shows each distinct remedy once, with the names of its services unless it applies to all `total` of them. */
 function Words({ cases, total }: { cases: Problem['cases']; total: number }): JSX.Element[] {
   return [...new Set(cases.map(({ remedy }) => remedy))].map((text) => {
     const own = cases.filter(({ remedy }) => remedy === text);
@@ -71,7 +71,7 @@ function Words({ cases, total }: { cases: Problem['cases']; total: number }): JS
 
 const LINE_COLOURS: Record<string, string> = { '+': 'bg-accent-soft text-accent', '-': 'bg-danger-soft text-danger' };
 
-/** Only changed lines wrap, because the change is often at their end. */
+/** Shows a unified diff. Only changed lines wrap, because the change is often at their end. */
 function Diff({ file, diff }: Fix['changes'][number]): JSX.Element {
   return (
     <section aria-label={t`Changes to ${file}`} className="overflow-hidden rounded-control bg-card">

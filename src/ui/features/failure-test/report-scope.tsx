@@ -1,4 +1,4 @@
-/** The part of a report below its problems: acceptances, the other experiments, and how far each service was tested. */
+/** The lower part of the failure test's report: accepted problems, passed experiments, and coverage per service. */
 import { plural, t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import type { JSX } from 'react';
@@ -9,7 +9,7 @@ import { PlaceButton, type ShowsPlaces } from './place-button.tsx';
 export function ReportScope({ report, onShowPlace }: ShowsPlaces & { report: FailureReport }): JSX.Element {
   const passed = report.experiments.filter((one) => one.passed);
   const tolerated = passed.filter((one) => one.tolerated);
-  // The headline does not count the start either.
+  // The first experiment only starts the services. The report's headline does not count it either.
   const clean = passed.filter((one) => !one.tolerated && one.kind !== 'start');
   return (
     <div className="space-y-1 px-1">
