@@ -1,4 +1,4 @@
-/** Builds and runs `docker service create`. */
+/** The Add service dialog, which builds and runs a `docker service create` command. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';

@@ -1,4 +1,4 @@
-/** Attaches networks, volumes and secrets to a service, or detaches them. */
+/** The dialog that attaches networks, volumes and secrets to a service, or detaches them. */
 import { t } from '@lingui/core/macro';
 import { Plus } from 'lucide-react';
 import { Fragment, type JSX, useState } from 'react';

@@ -7,6 +7,7 @@ export interface Attachment {
   kind: 'network' | 'volume' | 'secret';
   name: string;
   isAttached: boolean;
+  /** The state of the form's checkbox. The command covers the rows where it differs from `isAttached`. */
   isWanted: boolean;
   /** A volume's folder in the container. */
   path: string;
@@ -21,7 +22,7 @@ export const isOn = ({ networks = [] }: ServiceView, overlay: SwarmNetworkView):
 export const unusedOverlay = (snapshot: Snapshot): SwarmNetworkView | undefined =>
   overlaysOf(snapshot).findLast((overlay) => !snapshot.services.some((service) => isOn(service, overlay)));
 
-/** The network that a new service is probably meant for: an unused one, or else that of the newest service outside a stack. */
+/** Guesses a new service's network: an unused one, or else that of the newest service outside a stack. */
 export function likelyOverlay(snapshot: Snapshot): SwarmNetworkView | undefined {
   const [newest] = snapshot.services
     .filter(({ stack, networks }) => !stack && networks)
@@ -52,7 +53,7 @@ export function attachmentsOf(
 export const isNewMount = ({ kind, isAttached, isWanted }: Attachment): boolean =>
   kind === 'volume' && isWanted && !isAttached;
 
-/** Returns messages by volume name. Docker would replace a mount at the same folder without a word. */
+/** Returns errors by volume name. Docker would silently replace a mount at the same path. */
 export function pathErrors({ mounts = [] }: ServiceView, rows: readonly Attachment[]): Record<string, string> {
   const used = new Set(mounts.map(({ target }) => target));
   const errors: Record<string, string> = {};

@@ -1,9 +1,9 @@
-/** Writes the command with which a container calls a name, with a tool that suits the port. */
+/** Builds the command with which a container calls a service: ping, nc, curl or wget, depending on the port. */
 import { NOT_HTTP } from '../../../docker/behaviour/settings.ts';
 import type { DebugInfo, DebugTool } from '../../../protocol/debug-info.ts';
 import { enterCommand } from '../../actions/debug-commands.ts';
 
-/** It outlasts the 5 s after which most simulated servers give up their own calls, so that their error arrives. */
+/** Most simulated servers give up their own calls after 5 s. This is longer, so that their error arrives. */
 export const TIMEOUT_SECONDS = 6;
 const REDIS_PORT = 6379;
 const TLS_PORTS = [443, 8443, 9443];

@@ -1,4 +1,4 @@
-/** Lets a container call a service by its name, and follows the request. */
+/** The dialog that makes a container call a service by name, after which the page follows the request. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import type { DebugInfo } from '../../../protocol/debug-info.ts';
@@ -82,7 +82,7 @@ export function CallForm({ snapshot, container, info }: Props): JSX.Element {
 const optionText = ({ service: { name }, network }: CallTarget): string =>
   network ? name : t`${name} (no shared network)`;
 
-/** `updated` is the caller's service, if that already has a network in common with the target. */
+/** Says whether caller and target share a network. `updated` is the caller's service, if only its newer tasks do. */
 function networkText(
   caller: string,
   { service: { name }, network }: CallTarget,

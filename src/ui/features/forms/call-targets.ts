@@ -12,7 +12,7 @@ export interface CallTarget {
   network: string | undefined;
 }
 
-/** Lists first those that are likely to answer, and the container's `own` service last. */
+/** Lists the services that are likely to answer first, and the container's own service last. */
 export function callTargets(
   snapshot: Snapshot,
   container: string,
@@ -35,7 +35,7 @@ export function callTargets(
     .sort((a, b) => rank(a) - rank(b) || a.service.name.localeCompare(b.service.name));
 }
 
-/** Prefers a network that one of them has. Returns null if their specs already share one. */
+/** Returns the command that connects two services, preferably by a network that one has. Null if they share one. */
 export function connectOffer(
   snapshot: Snapshot,
   caller: ServiceView,

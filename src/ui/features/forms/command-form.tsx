@@ -1,4 +1,4 @@
-/** A dialog whose fields build one command. It shows the command while it is edited, and Docker's error if it fails. */
+/** A dialog whose fields build one command. It previews the command, runs it, and shows Docker's error. */
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { ButtonResult } from '../../../protocol/buttons.ts';
@@ -17,8 +17,9 @@ interface Props {
   command: string | null;
   /** Where the command runs. The default is a manager. */
   host?: string;
-  /** They are shown from the first attempt to submit. */
+  /** Validation errors. They appear only after the first attempt to submit. */
   errors: FieldErrors;
+  /** The label of the submit button. */
   submit: string;
   run?: (command: string) => Promise<ButtonResult>;
   /** A further button, on the left. */

@@ -1,4 +1,4 @@
-/** Shows the form that was asked for. Its choices come from one snapshot, so that they hold still while time plays. */
+/** Shows the form that the dialog store names. It reads one snapshot, so its options stay fixed while time runs. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { Dialog } from '../../components/dialog.tsx';

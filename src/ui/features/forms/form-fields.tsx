@@ -1,9 +1,9 @@
-/** The parts of a form that builds a command. */
+/** The input fields and the command preview that `CommandForm` dialogs share. */
 import { type ComponentProps, createContext, Fragment, type JSX, useContext, useId } from 'react';
 import { Button } from '../../components/button.tsx';
 import { lineField } from '../../components/control-classes.ts';
 
-/** Messages by the name of their field. */
+/** Error messages by field name. */
 export type FieldErrors = Partial<Record<string, string>>;
 
 export const ShownErrors = createContext<FieldErrors>({});

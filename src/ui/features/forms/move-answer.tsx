@@ -1,4 +1,4 @@
-/** Answers an attempt to move a task, beside its tile: Swarm never does that, but here is what it can do. */
+/** Appears when the user drags a task. It explains that Swarm never moves one, and offers the closest commands. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
@@ -27,7 +27,7 @@ interface Props {
 export function MoveAnswer({ snapshot, object, to }: Props): JSX.Element {
   const [tile] = useState(() => objectElements().get(object)?.element.getBoundingClientRect());
   const isPhone = useIsPhone();
-  // A step that hides the faults does not expect a drain either.
+  // A lesson step that hides the fault controls does not expect a drain either.
   const isGuided = useHiddenParts(({ hidden }) => hidden.includes('faults'));
   const { task, container } = subjectOf(snapshot, object) ?? {};
   const offers = useCanFault() && !isGuided && task ? moveOffers(snapshot, task, to) : [];

@@ -14,7 +14,7 @@ export interface Offer {
   command: string | null;
 }
 
-/** `to` is the host on which the task was dropped. A job has no offers: a drain leaves its tasks alone, and an update runs it again. */
+/** `to` is the host on which the task was dropped. Jobs get no offers: a drain skips them, an update reruns them. */
 export function moveOffers(snapshot: Snapshot, task: TaskView, to: string | null): Offer[] {
   const service = serviceWithId(snapshot, task.serviceId);
   if (!service || !isRolling(service)) return [];
@@ -60,7 +60,7 @@ function pinOffer(snapshot: Snapshot, service: ServiceView, node: string): Offer
 
 const isOnHostname = ({ key }: Constraint): boolean => key.toLowerCase() === 'node.hostname';
 
-/** Also removes the constraints on the host name that contradict the new one. */
+/** Returns the command that adds a constraint, and removes the host name constraints that contradict it. */
 function constrain(
   { name, constraints = [] }: ServiceView,
   added: string,

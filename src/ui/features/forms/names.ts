@@ -1,4 +1,4 @@
-/** The names of new objects. */
+/** Validates the name of a new service, network, volume or secret. */
 import { t } from '@lingui/core/macro';
 
 /** Returns the error of a form's field `name`, if it has one. */

@@ -1,4 +1,4 @@
-/** Starts a rolling update to a good or a broken version. */
+/** The dialog that starts a rolling update of a service, to a working or a broken image. */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { withDefaultTag } from '../../../docker/image-reference.ts';

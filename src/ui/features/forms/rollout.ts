@@ -14,7 +14,7 @@ export interface Rollout {
 export interface Versions {
   /** Null for an image that was built in this cluster, until a newer one has been pushed. */
   good: string | null;
-  /** No registry has this tag. Unlike a failing command or check, it leaves nothing in the spec for the next update to undo. */
+  /** A tag that no registry has. Unlike a failing command, it leaves nothing in the spec for an update to undo. */
   broken: string;
 }
 
@@ -27,7 +27,7 @@ const tagOf = (image: string): string => parseImageReference(image)?.tag ?? 'lat
 export function versionsOf({ machines, pushedImages = [], tasks }: Snapshot, service: ServiceView): Versions {
   const repository = repositoryOf(service.image);
   const isOwn = ({ name }: { name: string }): boolean => repositoryOf(name) === repository;
-  // The spec of an update that has failed names a tag that is no good to count on from.
+  // After a failed update the spec names a bad tag, so the next version is derived from the running tasks.
   const running = tasks.filter(({ serviceId, state }) => serviceId === service.id && state === 'running');
   const tags = running.filter(({ image }) => isOwn({ name: image })).map(({ image }) => tagOf(image));
   const wanted = tagOf(service.image);
@@ -39,7 +39,7 @@ export function versionsOf({ machines, pushedImages = [], tasks }: Snapshot, ser
   return { good: machines.some(({ builtImages }) => builtImages?.some(isOwn)) ? null : next, broken };
 }
 
-/** Keeps the major version, since the next one may not exist, or may refuse the old one's data. */
+/** Returns the next minor version. The next major one may not exist, or may refuse the old one's data. */
 export function nextTag(tag: string): string {
   const [, major, minor, variant = ''] = /^(v?\d+(?:\.\d+)*?)(?:\.(\d+))?(-.+)?$/.exec(tag) ?? [];
   if (major && !saysAbsent(tag)) return `${major}.${Number(minor ?? 0) + 1}${variant}`;
@@ -48,7 +48,7 @@ export function nextTag(tag: string): string {
 
 const revisionOf = (tag: string): number => Number(/-r(\d+)$/.exec(tag)?.[1] ?? 1);
 
-/** A job takes no update settings. */
+/** Returns false for a job, which takes no update settings. */
 export const isRolling = ({ mode }: ServiceView): boolean => mode === 'replicated' || mode === 'global';
 
 export function rolloutCommand(service: ServiceView, { image, parallelism, delay, order }: Rollout): string {

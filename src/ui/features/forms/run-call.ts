@@ -1,4 +1,4 @@
-/** Runs a container's call, and follows the request that it has sent. */
+/** Runs the command of the Call dialog, and then follows the request that it has sent through the network. */
 import type { ButtonResult } from '../../../protocol/buttons.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
@@ -15,7 +15,7 @@ import { TIMEOUT_SECONDS } from './call-command.ts';
 /** Leaves time to pull and start a debug container. */
 const LIMIT_SECONDS = TIMEOUT_SECONDS + 9;
 
-/** A request that failed counts as a success, because its story says why. Only a command that sent none fails. */
+/** Fails only if the command sent no request. A failed request counts as a success, because following it shows why. */
 export async function runCall(host: string, name: string, command: string, follows: boolean): Promise<ButtonResult> {
   await stopFollowing();
   // An open shell would hold the output back.
@@ -30,7 +30,7 @@ export async function runCall(host: string, name: string, command: string, follo
   return { ...result, exit: 0 };
 }
 
-/** A loop in a terminal may have sent a later request, so the latest typed one is not always the call's. */
+/** Finds the call's request. It is not always the latest one, because a loop in a terminal may have sent another. */
 function sentRequest(
   { typedRequest, network }: Snapshot,
   host: string,

@@ -31,7 +31,7 @@ const MAX_REPLICAS = 1000;
 export const MAX_PORT = 65_535;
 
 export const PLAIN_API = 'traefik/whoami';
-/** The product list of the microservices example, which it reads from the Redis at `REDIS_HOST` for each request. */
+/** The products API of the microservices example. It reads the Redis at `REDIS_HOST` for each request. */
 export const CACHED_API = 'embair/swarm-demo:products';
 
 const namesOf = (services: Existing): string[] => services.map(({ name }) => name);
@@ -67,7 +67,7 @@ export const apiDraft = ({ port }: ServiceDraft, callsCache: boolean): Partial<S
   port: port.replace(/:\d+$/, callsCache ? ':8080' : ':80'),
 });
 
-/** Returns the Redis that the API calls: one on its network, else any outside a stack, else the one that the Cache preset will add. */
+/** Picks the Redis for the API: one on its network, else one outside a stack, else the Cache preset's name. */
 export function cacheFor(snapshot: Snapshot, network: string | undefined): { name: string; isReached: boolean } {
   const overlay = overlaysOf(snapshot).find(({ name }) => name === network);
   const caches = snapshot.services.filter(({ image }) => /^redis([:@]|$)/.test(image));
