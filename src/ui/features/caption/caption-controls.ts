@@ -1,15 +1,19 @@
-/** Chooses the caption's controls. There are at most three: one that explains, the menu of faults, and one that fits the moment. */
+/**
+ * Chooses the buttons of the caption, the headline above the view. There are at most three: Why? or the problem count,
+ * the Faults menu, and a main control that depends on what is happening.
+ */
 
 import type { PagePart } from '../../../course/format/page-parts.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 
 export interface Moment {
+  /** The change that is being narrated, such as a failover. Its last phase is the `recap`. */
   story: Pick<StoryView, 'phase' | 'steps'> | null;
   isStepping: boolean;
   hasFix: boolean;
   hasRequest: boolean;
-  /** The parts that a lesson or a scene hides. */
+  /** The parts of the page that a lesson or a talk hides. */
   hidden: readonly PagePart[];
 }
 
@@ -25,7 +29,7 @@ export function mainControl({ story, isStepping, hasFix, hasRequest, hidden }: M
   return 'kill-leader';
 }
 
-/** The count takes the place of Why? if there are problems that the caption does not tell. The list explains each. */
+/** Returns true if the problem count replaces Why?: there is no Why?, or the caption leaves out a problem. */
 export function showsCount(findings: readonly Finding[], told: readonly string[], hasWhy: boolean): boolean {
   return !hasWhy || findings.some(({ id, severity }) => severity === 'problem' && !told.includes(id));
 }

@@ -1,4 +1,4 @@
-/** The level of detail of captions, and the rule behind the current caption with its source. */
+/** The caption's part of the More menu: its level of detail, and the rule behind the current step with its source. */
 
 import { t } from '@lingui/core/macro';
 import { RuleLine } from '../../narration/rule-line.tsx';

@@ -1,4 +1,7 @@
-/** The one function that makes the caption. It is pure: the page, its exports and the tests give it a moment and a reader. */
+/**
+ * Builds the caption, the headline above the view, from a snapshot. `chooseCaption` picks the topic and this file words
+ * it. It is pure, so the page, its exports and the tests share it.
+ */
 
 import { type CaptionChoice, chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import type { CaptionInput, CaptionTopic } from '../../../diagnosis/caption/caption-input.ts';
@@ -21,8 +24,9 @@ import { describeHealthy, type Outlook } from './idle-caption.ts';
 export interface Reader extends Outlook {
   level: NarratorLevel;
   isPlaying: boolean;
-  /** The page offers the moves for held messages. */
+  /** The page has the buttons that deliver and drop held Raft messages. */
   hasMoves: boolean;
+  /** The request that the user is following hop by hop. */
   followed: Followed | null;
   report: FailureReport | null;
   stepBeganAt: CaptionInput['stepBeganAt'];
@@ -32,7 +36,7 @@ export interface Reader extends Outlook {
 
 export interface Caption extends CaptionText, Partial<Pick<CaptionChoice, 'offer'>>, Pick<CaptionChoice, 'story'> {
   topic: CaptionTopic['is'];
-  /** The ids of the findings that it covers. The count of problems stands for the others. */
+  /** The ids of the findings (diagnosed problems) that the text covers. The problem count stands for the others. */
   told: readonly string[];
 }
 
@@ -63,7 +67,10 @@ const WORDS: { [Name in CaptionTopic['is']]: Words<Name> } = {
   nothing: () => captionLines(''),
 };
 
-/** While virtual time plays, a step leaves time for only its first sentence. A real swarm cannot be paused to read on. */
+/**
+ * Describes a story (a narrated change, such as a failover). While time plays, there is time to read only the first
+ * sentence. A real swarm cannot be paused, so it gets the full text.
+ */
 function storyText(story: StoryView, { level, isPlaying, isWatched, eventWithId }: Reader): CaptionText {
   const { phase } = story;
   const { isJoint, ...text } = describeStory(story);
@@ -72,7 +79,7 @@ function storyText(story: StoryView, { level, isPlaying, isWatched, eventWithId 
   return atLevel(text, phase.is, level, eventWithId(story.cause));
 }
 
-/** No event explains what is not happening. The pages of the node and of the quorum do. */
+/** Returns the object that Why? opens. No event explains silence, so those steps open the node or the quorum. */
 function subjectOf({ phase, steps, cause }: StoryView): ObjectRef {
   if (phase.is === 'heartbeats') return `machine:${phase.node}`;
   return steps.includes('quorum-lost') ? 'swarm:quorum' : `event:${cause}`;

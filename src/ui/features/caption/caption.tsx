@@ -1,6 +1,6 @@
 /**
- * The caption above the view says what matters most now and what comes next: the current phase of a story, a finding, or else
- * the state of the cluster. Its height depends only on the window, so the picture below never jumps.
+ * The caption, the headline above the view. It shows the current step of a story (a narrated change, such as a
+ * failover), a diagnosed problem, or else the cluster's state. Its height is fixed, so the view below never jumps.
  */
 
 import { t } from '@lingui/core/macro';
@@ -25,7 +25,7 @@ import { type StoryParts, useCaption, useFindings, useIsGuided } from './use-cap
 const HoldCaption = lazyWithRetry(() => import('./hold-caption.tsx'));
 
 export interface CaptionProps {
-  /** Renders the count of problems, which opens their list. It takes its room from the text, so that it moves no button. */
+  /** Renders the problem count, which opens the list. It takes its space from the text, so that no button moves. */
   count(isWanted: boolean): ReactNode;
 }
 
@@ -45,7 +45,7 @@ function StoryCaption({ count, parts, text }: CaptionProps & { parts: StoryParts
   const follows = useCluster(isFollowing);
   const isSimulated = useCanFault();
   const isGuided = useIsGuided();
-  // In a lesson, finding the remedy is the student's part.
+  // In a lesson, the student has to find the fix.
   const fix = !isGuided && isSimulated && text.fix;
   const isStepping = useStories((state) => state.stepByStep);
   const hidden = useHiddenParts((state) => state.hidden);
@@ -88,7 +88,7 @@ export function WhyButton({ subject }: { subject: ObjectRef }) {
   );
 }
 
-/** Until the parts have arrived, and if they never do, the caption says only that something is going on. */
+/** Loads `story-parts.ts`. Returns null until then, or if that fails, and the caption shows a placeholder. */
 function useStoryParts(): StoryParts | null {
   const [parts, setParts] = useState<StoryParts | null>(null);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** The faults that the caption offers: the leader's death, and those of the network. A node's own are on its card. */
+/** The caption's fault controls: Kill the leader, and the menu of network faults. A node's card has its own faults. */
 
 import { t } from '@lingui/core/macro';
 import { Cable, Power, Scissors, Zap } from 'lucide-react';
@@ -30,7 +30,7 @@ export function KillLeaderButton({ isPrimary }: { isPrimary: boolean }): JSX.Ele
   );
 }
 
-/** It has Kill the leader too, for the moments in which that button gives way to another. */
+/** The menu repeats Kill the leader, because another main control sometimes replaces that button. */
 export function FaultsMenu(): JSX.Element | null {
   const hasLinks = useCluster(({ snapshot }) => (snapshot?.machines.length ?? 0) > 1);
   if (!hasLinks) return null;

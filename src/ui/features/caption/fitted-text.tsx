@@ -1,4 +1,4 @@
-/** The caption's headline and second line, in a box of fixed size. A text that is too long for two lines runs on as one. */
+/** The caption's two lines, in the largest font that fits their box. If they are too long, they merge into one. */
 import type { ReactNode } from 'react';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import { useFittedType } from '../../components/use-fitted-type.ts';
@@ -7,7 +7,7 @@ import { usePublishedHeadline } from '../../state/caption-subject.ts';
 
 const SIZES = [21, 19, 18, 17, 16, 15, 14, 13];
 
-/** Captures the middle of a long name. Its end tells the services of a stack apart. */
+/** Captures the middle of a long name. The end stays, because it distinguishes the services of a stack. */
 const MIDDLE_OF_NAME = /(?<=(?:^|[^\w./:@-])[a-z\d][\w-]{7})([\w-]{8,})(?=[\w-]{12})/;
 
 /** Long names lose their middle if the text would not fit otherwise. */

@@ -1,4 +1,4 @@
-/** The caption's button that carries out a finding's remedy. */
+/** The caption's button that applies the suggested fix for a problem: it adds workers, runs a command, or both. */
 import { type JSX, useState } from 'react';
 import type { QuickFix } from '../../../diagnosis/words/wording.ts';
 import { perform } from '../../actions/effects.ts';

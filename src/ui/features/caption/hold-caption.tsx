@@ -1,4 +1,4 @@
-/** The caption while Raft messages are held, with the moves that concern all managers. */
+/** The caption while Raft messages are held: they wait until the user delivers or drops them (a "move"). */
 
 import { t } from '@lingui/core/macro';
 import { Undo2 } from 'lucide-react';
@@ -35,7 +35,7 @@ export default function HoldCaption({ text }: { text: CaptionText }): JSX.Elemen
   );
 }
 
-/** A button that has nothing to do keeps the keyboard focus. */
+/** Uses `aria-disabled` instead of `disabled`, so that the button keeps the keyboard focus. */
 function MoveButton({ isIdle, onClick, ...button }: ButtonProps & { isIdle: boolean }): JSX.Element {
   return <Button {...button} aria-disabled={isIdle} className="phone:px-1.5!" onClick={isIdle ? undefined : onClick} />;
 }

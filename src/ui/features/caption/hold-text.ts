@@ -1,11 +1,11 @@
-/** The caption's text while Raft messages are held. */
+/** The caption's text while Raft messages are held, which means that they wait for the user to deliver them. */
 import { plural, t } from '@lingui/core/macro';
 import { type CaptionText, captionLines } from '../../../diagnosis/words/wording.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 
 export const pendingCount = ({ messages }: Snapshot): number => messages.filter(({ isPending }) => isPending).length;
 
-/** `canMove`: the reader has the buttons that deliver and drop messages. */
+/** `canMove` is true if the user has the buttons that deliver and drop messages. */
 export function describeHold(snapshot: Snapshot, canMove: boolean, isPlaying: boolean): CaptionText {
   return canMove
     ? captionLines(t`You are the network.`, nextMoveText(pendingCount(snapshot), snapshot.machines, isPlaying))

@@ -1,4 +1,4 @@
-/** Describes a cluster in which nothing is wrong or under way, as the current view shows it. */
+/** The caption's text while nothing is wrong or changing. It describes the cluster as the current view shows it. */
 
 import { plural, t } from '@lingui/core/macro';
 import { shallow } from 'zustand/shallow';
@@ -13,18 +13,17 @@ import type { ViewId } from '../../state/cluster-store.ts';
 
 export type Cluster = Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'quorum' | 'links' | 'networks'>;
 
-/** The reader's view of the cluster. */
 export interface Outlook {
   view: ViewId;
   /** The caption may suggest what to try. A lesson or a presenter makes its own suggestions. */
   invites: boolean;
-  /** It is a real swarm, of which only the Engine API is known. */
+  /** The cluster is a real swarm (`swarmscope watch`), of which only the Engine API is known. */
   isWatched: boolean;
-  /** An incident hides the findings, so the caption claims nothing about the cluster's health. */
+  /** An incident (a troubleshooting exercise) hides the problems, so the caption must not claim good health. */
   isWithheld: boolean;
 }
 
-/** A large cluster is described again only when it has changed. */
+/** Caches the last text, because describing a large cluster is slow. */
 let latest: { inputs: unknown[]; text: CaptionText } | undefined;
 
 export function describeHealthy(cluster: Cluster, { view, invites, isWatched, isWithheld }: Outlook): CaptionText {
@@ -139,7 +138,8 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId, isWa
       t`Publish a port, and every node accepts requests for it.`,
     );
   const { published: number, protocol } = published.port;
-  const [service, port] = [published.name, protocol === 'tcp' ? String(number) : `${number}/${protocol}`];
+  const service = published.name;
+  const port = protocol === 'tcp' ? String(number) : `${number}/${protocol}`;
   if (published.running === 0)
     return captionLines(
       t`${service} publishes port ${port}, but has no running task.`,
@@ -151,14 +151,14 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId, isWa
   );
 }
 
-/** In a swarm of this size, the workers are tiles without a name or a button. */
+/** From this many nodes on, the view draws workers as tiles without a name or a button. */
 const NAMELESS_FROM = 100;
 
-/** Higher exit codes are those of a signal, as from `docker stop`. */
+/** Exit codes from 128 on come from a signal, such as that of `docker stop`, and are not failures. */
 const isTelling = ({ state, exitCode }: ContainerView): boolean =>
   state === 'running' || (exitCode > 0 && exitCode < 128);
 
-/** Holds while the newest container that runs or has failed is one of `docker run` or Compose. */
+/** Returns a text if the newest running or failed container comes from `docker run` or Compose, not from a task. */
 function describePlainContainer({ machines }: Cluster): CaptionText | null {
   if (machines.length >= NAMELESS_FROM) return null;
   let [node, newest]: [string, ContainerView?] = [''];
@@ -179,33 +179,35 @@ function describePlainContainer({ machines }: Cluster): CaptionText | null {
   );
 }
 
+function overviewHeadline(size: number, count: number, service: string): string {
+  if (count === 0)
+    return plural(size, {
+      one: 'A swarm of one node has no services yet.',
+      other: 'A swarm of # nodes has no services yet.',
+    });
+  if (count === 1)
+    return plural(size, {
+      one: `A swarm of one node runs the ${service} service.`,
+      other: `A swarm of # nodes runs the ${service} service.`,
+    });
+  return plural(size, {
+    one: `A swarm of one node runs ${count} services.`,
+    other: `A swarm of # nodes runs ${count} services.`,
+  });
+}
+
 function describeOverview(cluster: Cluster, invites: boolean): CaptionText {
   // Here a node is Down only if it has left, and a service without tasks wants none.
   const nodes = cluster.nodes.filter(({ state }) => state !== 'down');
   const services = cluster.services.filter(({ running }) => running > 0);
   const size = nodes.length;
   const count = services.length;
-  const service = services[0]?.name ?? '';
   if (count === 0 && cluster.services.length > 0)
     return captionLines(
       plural(size, { one: 'A swarm of one node is idle.', other: 'A swarm of # nodes is idle.' }),
       t`None of its services has a running task.`,
     );
-  const lead =
-    count === 0
-      ? plural(size, {
-          one: 'A swarm of one node has no services yet.',
-          other: 'A swarm of # nodes has no services yet.',
-        })
-      : count === 1
-        ? plural(size, {
-            one: `A swarm of one node runs the ${service} service.`,
-            other: `A swarm of # nodes runs the ${service} service.`,
-          })
-        : plural(size, {
-            one: `A swarm of one node runs ${count} services.`,
-            other: `A swarm of # nodes runs ${count} services.`,
-          });
+  const lead = overviewHeadline(size, count, services[0]?.name ?? '');
   if (cluster.machines[0]?.known === 'node') {
     const source = t`It is a real swarm, shown as its managers report it.`;
     const isComplete = count > 0 && cluster.nodes.every(({ state }) => state === 'ready');

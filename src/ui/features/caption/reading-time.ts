@@ -1,9 +1,9 @@
-/** Keeps each of the caption's sentences on screen for long enough to be read. Times are wall milliseconds. */
+/** Keeps each line of the caption on screen for long enough to be read. Times are real (not virtual) milliseconds. */
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 
-/** This is faster than the pace of a story's steps, so at their own speed no step is ever late. */
+/** Narrated steps are paced more slowly than this, so at normal speed no step is delayed. */
 const MS_PER_WORD = 200;
-/** A caption that is kept for longer than this would visibly lag behind the picture. */
+/** A caption that stays longer than this would visibly lag behind the view. */
 const MOST_MS = 2500;
 
 /** The lines on screen, each with the time from which it may be replaced. */
@@ -13,13 +13,13 @@ const textsOf = ({ lead, rest, remark = '' }: CaptionText): string[] => [lead, r
 
 const readingMs = (text: string): number => Math.min(MOST_MS, (text.match(/\S+/g)?.length ?? 0) * MS_PER_WORD);
 
-/** Returns when `next` may replace the lines. A line that stays as it is need not have been read. */
+/** Returns the time at which `next` may replace the lines. Lines that do not change cause no delay. */
 export function dueAt(lines: Lines, next: CaptionText): number {
   const texts = textsOf(next);
   return Math.max(0, ...lines.filter(({ text }, at) => text !== texts[at]).map(({ readAt }) => readAt));
 }
 
-/** A user who speeds up time has chosen to read less. */
+/** Returns the lines of `next` with their deadlines. A higher simulation speed shortens the reading time. */
 export function linesOf(before: Lines, next: CaptionText, now: number, speed: number): Lines {
   return textsOf(next).map((text, at) =>
     before[at]?.text === text ? before[at] : { text, readAt: now + readingMs(text) / Math.max(1, speed) },

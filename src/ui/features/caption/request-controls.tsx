@@ -1,4 +1,4 @@
-/** The caption's buttons for requests: the offer to follow one, and the way back from its story. */
+/** The caption's buttons for following a request, which replays its path hop by hop: start, replay and leave. */
 
 import { t } from '@lingui/core/macro';
 import { RotateCcw, Route } from 'lucide-react';
@@ -16,6 +16,7 @@ import { isLessonFigure } from '../../state/is-lesson-figure.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
 import { mostTelling } from '../../views/canvas/request/typed-caption.ts';
 
+/** The request to offer: the one that the user has just sent, or a recent failed one. */
 export type RequestOffer = 'typed' | 'failed';
 
 export function FollowButton({ offer }: { offer: RequestOffer }): JSX.Element | null {
@@ -33,7 +34,7 @@ export function FollowButton({ offer }: { offer: RequestOffer }): JSX.Element | 
 }
 
 export function FollowingButtons(): JSX.Element {
-  // A lesson's step or a figure may stand earlier than the end of its recording.
+  // A lesson may be paused before the end of its recording, so leaving it must not jump to the newest time.
   const isGuided = !useIsUnguided() || isLessonFigure;
   const isOver = useCluster((state) => followedIn(state)?.step.kind === 'recap');
   useEffect(

@@ -1,4 +1,4 @@
-/** The controls of a story: Step by step and Next while it plays, and Replay for its recap. */
+/** The caption's buttons for a story (a narrated change): Step by step and Next while it plays, then Replay. */
 
 import { t } from '@lingui/core/macro';
 import { Footprints, RotateCcw, StepForward } from 'lucide-react';
@@ -20,7 +20,7 @@ export function ReplayButton({ story }: { story: StoryView }): JSX.Element {
   );
 }
 
-/** The speed menu switches it off again. */
+/** Turns stepping on. The speed menu turns it off again. */
 export function StepByStepButton(): JSX.Element {
   return (
     <Button
@@ -35,7 +35,7 @@ export function StepByStepButton(): JSX.Element {
   );
 }
 
-/** It stays enabled while a step plays, so that it keeps the keyboard focus. */
+/** Also handles a presenter's clicker. It is never `disabled`, so that it keeps the keyboard focus. */
 export function NextButton(): JSX.Element {
   const isPlaying = useCluster((state) => wantedTime(state).playing);
   useEffect(

@@ -1,4 +1,4 @@
-/** Everything that the caption needs only once there is a story or a finding. It is loaded after the first paint. */
+/** The lazy part of the caption: the code that narrates changes and problems. It loads after the first paint. */
 
 export { captionOf } from './caption-text.ts';
 export { FixButton } from './fix-button.tsx';

@@ -1,4 +1,4 @@
-/** Gives the page its caption, for a simulated and a watched swarm alike. It gathers the inputs of `captionOf`, and decides nothing. */
+/** The hook that collects the inputs of `captionOf` from the stores, for simulated and real swarms alike. */
 
 import { t } from '@lingui/core/macro';
 import { useLayoutEffect, useReducer, useRef } from 'react';
@@ -27,11 +27,11 @@ const NO_FINDINGS: readonly Finding[] = [];
 
 export const useFindings = (): readonly Finding[] => useCluster(({ snapshot }) => snapshot?.findings ?? NO_FINDINGS);
 
-/** A lesson or a presenter says what to do next. */
+/** Returns true if a lesson or a talk tells the user what to do next. */
 export const useIsGuided = (): boolean =>
   useActivity(({ activity }) => activity.kind !== 'free' && activity.kind !== 'comparison');
 
-/** `parts` is null until they have been loaded. */
+/** `parts` is the lazily loaded code, or null until it has arrived. */
 export function useCaption(parts: StoryParts | null): Caption {
   const settings = useReaderSettings();
   const story = useShownStory();
@@ -72,7 +72,7 @@ const readerOf = (state: ClusterState, settings: ReaderSettings): Reader => ({
   eventWithId: (id) => eventWithId(state.events.list, id),
 });
 
-/** The first paint has the words for a healthy cluster alone. */
+/** The caption until `story-parts.ts` has loaded. Only a healthy cluster can be described without it. */
 function firstCaption({ snapshot }: ClusterState, reader: Reader): Caption {
   const caption = { topic: 'nothing', story: null, told: [] } as const;
   if (!snapshot) return { ...caption, ...captionLines(t`The cluster is starting.`) };
@@ -81,7 +81,7 @@ function firstCaption({ snapshot }: ClusterState, reader: Reader): Caption {
   return { ...caption, ...(hasNews ? captionLines(t`Loading the explanation…`) : describeHealthy(snapshot, reader)) };
 }
 
-/** Each of these changes only by the user's action, after which the old caption need not be read to its end. */
+/** Returns values that only a user's action changes. After such a change, the caption is replaced at once. */
 const actionsIn = (state: ClusterState): unknown[] => {
   const { snapshot, view, time } = state;
   const { commands, lastAction, typedRequest, followed } = snapshot ?? {};
@@ -97,7 +97,7 @@ const actionsIn = (state: ClusterState): unknown[] => {
   ];
 };
 
-/** Delays a new caption until the old one can have been read. While time stands still, the caption is that of the moment. */
+/** Delays a new caption until there has been time to read the old one. While time is paused, nothing is delayed. */
 function useReadingTime(latest: Caption, choices: readonly unknown[]): Caption {
   const actions = useCluster(useShallow((state) => [...actionsIn(state), ...choices]));
   const [, update] = useReducer((count: number) => count + 1, 0);

@@ -1,6 +1,6 @@
 /**
- * The frame of the caption for a watched swarm. It is red while there is a problem. While the swarm cannot be read, it also says how
- * old the picture is.
+ * The caption for a real swarm (`swarmscope watch`). It is red while there is a problem. While the swarm cannot be
+ * read, it also says how old the last snapshot is.
  */
 import { t } from '@lingui/core/macro';
 import { ClockAlert } from 'lucide-react';

@@ -1,6 +1,6 @@
 /**
- * Notices that the page has lost `swarmscope watch` itself. The picture then becomes stale like that of a swarm that
- * does not answer, and the page reloads once the watcher is back, so a wall display recovers unattended.
+ * Detects that the page has lost its connection to `swarmscope watch`. It marks the last snapshot as stale, and reloads
+ * the page once the watcher is back, so that a wall display recovers unattended.
  */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
@@ -12,7 +12,7 @@ import { isPast, useCluster } from '../../state/cluster-store.ts';
 const CHECK_MS = 1000;
 /** The watcher sends a snapshot every second, so the connection is dead after this time without one. */
 const SILENT_MS = 10_000;
-/** A page that was frozen first gets the chance to read its messages. In the background, a check may take a minute. */
+/** Several checks must fail, so that a frozen tab can first read its messages. Background checks may take a minute. */
 const SILENT_CHECKS = 3;
 const PROBE_MS = 3000;
 
@@ -48,7 +48,7 @@ export function monitorWatcherLink(page: PageAccess): () => void {
   return () => stop();
 }
 
-/** `heardAt` is the page's time at the last snapshot. Returns a function that stops the timers. */
+/** Shows the last snapshot as stale and polls for the watcher. Returns a function that stops the timers. */
 function showLostLink(page: PageAccess, heardAt: number): () => void {
   const { snapshot, outages, time } = useCluster.getState();
   if (!snapshot) return () => {};
@@ -71,7 +71,7 @@ function showLostLink(page: PageAccess, heardAt: number): () => void {
   return () => timers.forEach(clearInterval);
 }
 
-/** The last findings prove nothing any more, and neither does their absence. */
+/** Returns the problem that replaces all others, because the last ones may no longer be true. */
 function unreadable({ reason, manager, since, lastGoodAt }: StaleView): Finding {
   return {
     id: 'swarm-unreadable',
