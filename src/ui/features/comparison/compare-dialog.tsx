@@ -1,4 +1,4 @@
-/** Chooses what to compare: a preset, another branch, or the current scenario with another seed or setting. */
+/** The dialog that starts a comparison: of a preset, another branch, or this scenario with other settings. */
 
 import { t } from '@lingui/core/macro';
 import { type FormEvent, useId, useState } from 'react';

@@ -1,4 +1,4 @@
-/** The panel of a comparison: its title, the actions to apply to both sides, and the current differences. */
+/** The side panel while two clusters are compared: its title, suggested actions, and a table of the differences. */
 
 import { plural, t } from '@lingui/core/macro';
 import { useMemo, useState } from 'react';
@@ -71,7 +71,7 @@ function Moves() {
   );
 }
 
-/** Shows the output of the last command if it failed on the right side. */
+/** Commands are repeated on the right cluster. This shows the output of the last one if it failed there. */
 function Repeated() {
   const repeated = useComparison((state) => state.repeated);
   const right = useComparison((state) => state.active?.right ?? '');
@@ -97,7 +97,7 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
       <h3 className="mt-3 text-body font-[650]" aria-live="polite">
         {count === 0 ? t`No differences` : plural(count, { one: '# difference', other: '# differences' })}
       </h3>
-      {found.length > 0 && (
+      {count > 0 && (
         <table className="mt-1 w-full table-fixed border-collapse text-small">
           <thead>
             <tr className="text-left text-small text-t3">
@@ -119,7 +119,7 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
           </tbody>
         </table>
       )}
-      {found.length > SHOWN && <p className="text-small text-t3">{t`+${hidden} more`}</p>}
+      {hidden > 0 && <p className="text-small text-t3">{t`+${hidden} more`}</p>}
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** Draws dashed frames over the view, around the objects that differ from the other side. */
+/** Draws dashed frames over a view, around the objects that differ between the two compared clusters. */
 import { useEffect, useRef } from 'react';
 import { measureIn, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
 import type { Marked } from './differences.ts';

@@ -1,4 +1,7 @@
-/** Lists the differences between two snapshots. Objects are matched by name (`web.2`, `node3`), since their ids differ. */
+/**
+ * Lists the differences between the snapshots of two compared clusters, for the table and the frames in the views.
+ * Objects are matched by name (`web.2`, `node3`), since their ids differ.
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { hasLeft, stopCause } from '../../../diagnosis/facts/actual-state.ts';
@@ -14,7 +17,7 @@ import { networkDifferences } from './network-differences.ts';
 import { paired } from './paired.ts';
 
 /**
- * An object to mark, or a part that only one view has: `log:42` (the entries from 42 on), `port:node2/80/tcp`, `overlay:NAME` or
+ * An object to frame, or a part of one view: `log:42` (the entries from 42 on), `port:node2/80/tcp`, `overlay:NAME` or
  * `balancer:KEY`. The last three are `data-shows` attributes of the Network view.
  */
 export type Marked = ObjectRef;
@@ -79,7 +82,7 @@ function quorumText(side: Snapshot): string {
 
 const machineRef = (name: string | null | undefined): ObjectRef | null => (name ? `machine:${name}` : null);
 
-/** Finds where the committed logs diverge. Snapshots hold only the newest entries, so an earlier divergence shows at the first of those. */
+/** Finds where the committed logs diverge, or at the earliest the oldest entry that the snapshots still hold. */
 function ofLogs(left: Snapshot, right: Snapshot): Difference[] {
   const [a, b] = [longestLog(left), longestLog(right)];
   if (!a || !b) return [];
@@ -171,7 +174,7 @@ const serviceRef = (service: ServiceView | undefined): ObjectRef | null => (serv
 
 const runningText = (service: ServiceView, side: Snapshot): string => statusIn(side, service).summary;
 
-/** The managers go on listing a task as running until they learn of its end. */
+/** Returns true if the task has stopped, but the managers do not know yet and list it as running. */
 const isOnlyListed = (task: TaskView, side: Snapshot): boolean =>
   task.state === 'running' && stopCause(task, machineNamed(side, task.machine)) !== null;
 

@@ -1,4 +1,4 @@
-/** Finds the boxes of the objects that differ between the two sides, in the current view and in the pixels of `#stage`. */
+/** Measures the objects that differ between the compared clusters, in pixels relative to `#stage`. */
 
 import type { Box } from '../../state/geometry.ts';
 import { measureIn, objectBoxes } from '../../views/canvas/objects/object-boxes.ts';
@@ -10,7 +10,7 @@ export interface Mark {
   isNode: boolean;
 }
 
-/** More frames than this would hide the picture. */
+/** More frames than this would hide the view. */
 const MAX_MARKS = 80;
 
 export function markBoxes(stage: HTMLElement, marked: ReadonlySet<Marked>): Mark[] {
@@ -34,10 +34,9 @@ function logBox(stage: HTMLElement, marked: ReadonlySet<Marked>): Box | null {
     .filter((cell) => Number(cell.getAttribute('data-log-index')) >= Number(first))
     .map(measureIn(stage));
   if (cells.length === 0) return null;
-  const [x, y] = [Math.min(...cells.map((cell) => cell.x)), Math.min(...cells.map((cell) => cell.y))];
-  const [right, bottom] = [
-    Math.max(...cells.map((cell) => cell.x + cell.w)),
-    Math.max(...cells.map((cell) => cell.y + cell.h)),
-  ];
+  const x = Math.min(...cells.map((cell) => cell.x));
+  const y = Math.min(...cells.map((cell) => cell.y));
+  const right = Math.max(...cells.map((cell) => cell.x + cell.w));
+  const bottom = Math.max(...cells.map((cell) => cell.y + cell.h));
   return { x, y, w: right - x, h: bottom - y };
 }

@@ -81,33 +81,32 @@ function ofNetworks(left: Snapshot, right: Snapshot): Difference[] {
   });
 }
 
-/** Groups the load balancers by service, then by node and network, each with its key and its number of tasks. */
-function balancersOf({
-  network,
-  machines,
-}: Snapshot): { name: string; each: Map<string, { key: string; tasks: number }> }[] {
+/** The load balancers of one service, by node and network, each with its number of backend tasks. */
+type Balancers = Map<string, { key: string; tasks: number }>;
+
+function balancersOf({ network, machines }: Snapshot): { name: string; balancers: Balancers }[] {
   const isOn = new Set(machines.filter(({ power }) => power).map(({ name }) => name));
-  const found = new Map<string, Map<string, { key: string; tasks: number }>>();
+  const found = new Map<string, Balancers>();
   for (const { key, machine, name, network: of, destinations } of network?.balancers ?? []) {
     if (!isOn.has(machine)) continue;
-    const each = found.get(name) ?? new Map();
-    found.set(name, each);
+    const balancers = found.get(name) ?? new Map();
+    found.set(name, balancers);
     const isIngress = network?.overlays.some((overlay) => overlay.network === of && overlay.ingress);
-    each.set(`${machine} ${isIngress}`, { key, tasks: destinations.filter(({ weight }) => weight > 0).length });
+    balancers.set(`${machine} ${isIngress}`, { key, tasks: destinations.filter(({ weight }) => weight > 0).length });
   }
-  return [...found].map(([name, each]) => ({ name, each }));
+  return [...found].map(([name, balancers]) => ({ name, balancers }));
 }
 
 function ofBalancers(left: Snapshot, right: Snapshot): Difference[] {
-  return paired(balancersOf(left), balancersOf(right), ({ name }) => name).map(([name, a, b]) => {
-    type Own = typeof a;
-    const differing = (own: Own, other: Own): Marked[] =>
-      [...(own?.each ?? [])]
-        .filter(([place, { tasks }]) => other?.each.get(place)?.tasks !== tasks)
+  return paired(balancersOf(left), balancersOf(right), ({ name }) => name).map(([name, leftRow, rightRow]) => {
+    const [a, b] = [leftRow?.balancers, rightRow?.balancers];
+    const differing = (own?: Balancers, other?: Balancers): Marked[] =>
+      [...(own ?? [])]
+        .filter(([place, { tasks }]) => other?.get(place)?.tasks !== tasks)
         .map(([, { key }]): Marked => `balancer:${key}`);
-    const words = (own: Own) => {
+    const words = (own?: Balancers) => {
       if (!own) return t`none`;
-      const counts = [...own.each.values()].map(({ tasks }) => tasks);
+      const counts = [...own.values()].map(({ tasks }) => tasks);
       const [least, most] = [Math.min(...counts), Math.max(...counts)];
       if (least !== most) return t`${least} to ${most} tasks`;
       return plural(most, { one: '# task each', other: '# tasks each' });

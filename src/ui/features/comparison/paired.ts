@@ -1,4 +1,4 @@
-/** Pairs the rows of both sides by name, in the order of the left side. Rows that only the right side has come last. */
+/** Pairs the rows of two lists by name, in the left list's order. Rows that only the right list has come last. */
 export function paired<Row>(
   left: readonly Row[],
   right: readonly Row[],

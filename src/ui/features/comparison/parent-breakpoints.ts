@@ -1,6 +1,6 @@
 /**
- * Makes the width breakpoints of the comparison's iframe follow the outer window. The iframe is half as wide, so it would otherwise get the
- * phone layout while the left side, which is just as wide, does not. Returns a function that undoes it.
+ * Makes the width breakpoints of the comparison's iframe follow the outer window. The iframe is half as wide, so it
+ * would otherwise get the phone layout, unlike the left side. Returns a function that undoes it.
  */
 export function followParentBreakpoints(): () => void {
   const restores = [...document.styleSheets]

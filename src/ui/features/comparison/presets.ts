@@ -1,4 +1,4 @@
-/** Preset comparisons: two scenarios that differ in one respect, and the actions that reveal it. They are data, so that a test can run each. */
+/** The built-in comparisons: two scenarios that differ in one respect, and the actions (`moves`) that reveal it. */
 
 import { plural, t } from '@lingui/core/macro';
 import { hostsNamed } from '../../../content/scenarios/scenarios.ts';
@@ -30,7 +30,7 @@ const power = (kind: 'power-off' | 'power-on', machine: string): Move => ({
   faults: [{ kind, machine }],
 });
 
-/** Both directions between two groups of nodes. */
+/** Returns the faults that cut or restore every link between two groups of nodes, in both directions. */
 function links(kind: 'link-cut' | 'link-mend', some: readonly string[], others: readonly string[]): Fault[] {
   return some.flatMap((a) =>
     others.flatMap((b): Fault[] => [
@@ -46,10 +46,8 @@ const traffic = (perSecond: number): Move => ({
   load: { targets: everyNode, path: '/', perSecond, timeoutMs: CLIENT_TIMEOUT_MS },
 });
 
-const [pair, rest] = [
-  ['node1', 'node2'],
-  ['node3', 'node4', 'node5'],
-];
+const firstTwo = ['node1', 'node2'];
+const otherThree = ['node3', 'node4', 'node5'];
 
 const managers: Comparison = {
   id: 'managers',
@@ -67,8 +65,8 @@ const managers: Comparison = {
     power('power-off', 'node2'),
     power('power-on', 'node1'),
     power('power-on', 'node2'),
-    { label: t`Partition node1 and node2 from the rest`, faults: links('link-cut', pair!, rest!) },
-    { label: t`Heal the partition`, faults: links('link-mend', pair!, rest!) },
+    { label: t`Partition node1 and node2 from the rest`, faults: links('link-cut', firstTwo, otherThree) },
+    { label: t`Heal the partition`, faults: links('link-mend', firstTwo, otherThree) },
     { label: t`Scale web to 8`, command: { host: 'node3', command: 'docker service scale -d web=8' } },
   ],
 };
@@ -129,7 +127,7 @@ const publish: Comparison = {
   ],
 };
 
-/** In the order in which they are offered. */
+/** The presets, in the order in which the dialog lists them. */
 export const comparisons: readonly Comparison[] = [managers, order, publish];
 
 /** Returns the scenario with the settings changed; its nodes and services stay. */

@@ -1,4 +1,4 @@
-/** Runs a comparison from its record: continues the autosaved one, or else starts it anew. */
+/** Opens the comparison that an activity record names: it resumes the autosaved one, or else starts it again. */
 import { t } from '@lingui/core/macro';
 import type { ActivityOf } from '../../state/activity/record.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
@@ -10,7 +10,7 @@ export async function runComparison(activity: ActivityOf<'comparison'>, isRestor
   const preset = comparisons.find(({ id }) => id === activity.preset);
   const plan = preset ?? activity.plan;
   if (plan && isRestored && (await resumeComparison(plan, activity.both ?? true))) return;
-  // Branches exist only in their own cluster.
+  // A comparison of branches cannot be started again, because they exist only in their own cluster.
   if (plan && !('branch' in plan.with)) {
     if (!(await compare(plan))) openDialog('compare');
     return;

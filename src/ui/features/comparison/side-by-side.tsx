@@ -1,4 +1,4 @@
-/** Shows the views of both clusters side by side. The right one is a page of its own in an iframe. A narrow screen shows one at a time. */
+/** Shows two compared clusters, the right one as a second page in an iframe. A phone shows one at a time. */
 
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useMemo } from 'react';
