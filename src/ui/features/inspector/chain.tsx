@@ -1,4 +1,4 @@
-/** Draws a chain of causes, oldest first. A step's time goes to that moment, and its text selects the event. */
+/** Lists the chain of events that led to something, for the Why tab. A step's time seeks, and its text selects it. */
 
 import { plural, t } from '@lingui/core/macro';
 import { Fragment, useState } from 'react';
@@ -13,6 +13,7 @@ import { timeText } from '../../narration/time-text.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 
+/** `ends` are the events to be explained. They stay visible when the chain is shortened. */
 export function Chain({ chain, ends }: { chain: readonly TraceEvent[]; ends: ReadonlySet<EventId> }) {
   const [showsAll, setShowsAll] = useState(false);
   const hasWholeHistory = useCapability('wholeHistory');

@@ -1,4 +1,4 @@
-/** The rows of the Details tab. `main` is what a newcomer needs; `more` opens on demand. Rows without a value are not shown. */
+/** Builds the rows of the inspector's Details tab. `main` is shown, `more` opens on demand. Empty rows are dropped. */
 
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
@@ -162,7 +162,7 @@ function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | und
       ...(machine.known === 'node' ? [] : hostRows(machine)),
       links(t`Session with`, machine.sessionWith ? [nodeLink(machine.sessionWith)] : []),
       row(t`Certificate`, node?.certificate && certificateText(node.certificate, now)),
-      mono(t`Architecture`, ...(machine.architecture ? [machine.architecture] : [])),
+      mono(t`Architecture`, machine.architecture),
       mono(t`Engine labels`, ...pairs(node?.engineLabels)),
       mono(t`Generic resources`, ...(node?.genericResources ?? []).map(({ kind, value }) => `${kind}=${value}`)),
       row(t`Commit index`, raft && String(raft.commitIndex)),
@@ -175,20 +175,23 @@ function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | und
   };
 }
 
+const containerNames = (containers: readonly ContainerView[]): string =>
+  [...new Set(containers.map(({ name }) => shortContainerName(name)))].join(', ');
+
 const raftRoleText = (role: string, term: number): string => t`${role}, term ${term}`;
 
-/** The rows that a watched swarm's managers cannot report. */
+/** Returns the rows that only a simulated host has; the managers of a real swarm cannot report them. */
 function hostRows(machine: MachineView): DetailRow[] {
   const { power, downSince, daemon, troubles, cable, swarm, containers, volumes = [] } = machine;
   const since = timeText(downSince ?? 0);
   const volumeTexts = volumes
     .filter(({ anonymous }) => !anonymous)
     .map(({ name, empty, containers: mountedBy }) => {
-      const own = containers.filter(({ id }) => mountedBy.includes(id));
-      const [users, keepers] = [
-        own.filter(({ state }) => power && (state === 'running' || state === 'paused')),
-        own,
-      ].map((some) => [...new Set(some.map((one) => shortContainerName(one.name)))].join(', '));
+      const mounting = containers.filter(({ id }) => mountedBy.includes(id));
+      const users = containerNames(
+        mounting.filter(({ state }) => power && (state === 'running' || state === 'paused')),
+      );
+      const keepers = containerNames(mounting);
       if (users) return empty ? t`${name} (empty, used by ${users})` : t`${name} (has data, used by ${users})`;
       if (keepers)
         return empty
@@ -354,14 +357,9 @@ function networkRows({ services, network: view }: Snapshot, network: SwarmNetwor
   const [overlay] = overlays;
   const endpoints = (view?.endpoints ?? []).flatMap(({ container, task, name, interfaces }): DetailValue[] => {
     const address = interfaces.find((one) => one.network === network.id)?.address;
-    return address
-      ? [
-          {
-            text: `${shortContainerName(name)} (${withoutPrefixLength(address)})`,
-            ref: task ? `task:${task}` : `container:${container}`,
-          },
-        ]
-      : [];
+    if (!address) return [];
+    const text = `${shortContainerName(name)} (${withoutPrefixLength(address)})`;
+    return [{ text, ref: task ? `task:${task}` : `container:${container}` }];
   });
   const yesNo = (is: boolean) => (is ? t`Yes` : t`No`);
   return {

@@ -1,4 +1,4 @@
-/** The Details tab: the main properties, the questions that Why can answer, and the remaining properties on demand. */
+/** The inspector's Details tab: the main properties, `children` (questions for the Why tab), and the rest on demand. */
 import { t } from '@lingui/core/macro';
 import { History } from 'lucide-react';
 import type { ReactNode } from 'react';

@@ -1,4 +1,4 @@
-/** The votes of an election and the slots of a rolling update, as tables. */
+/** Tables for the inspector's Why tab: the votes of an election, and the new tasks of a rolling update. */
 import { plural, t } from '@lingui/core/macro';
 import { type Ballot, type ElectionEvent, electionOf } from '../../../diagnosis/why/elections.ts';
 import { updateOf } from '../../../diagnosis/why/updates.ts';

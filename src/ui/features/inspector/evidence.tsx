@@ -1,4 +1,4 @@
-/** The frame and table that the figures under a chain of causes share. */
+/** The section and the table in which the Why tab shows supporting data, such as the votes of an election. */
 import type { ReactNode } from 'react';
 
 export function Evidence({ title, note, children }: { title: string; note?: string; children: ReactNode }) {
@@ -14,7 +14,6 @@ export function Evidence({ title, note, children }: { title: string; note?: stri
 export interface TableRow {
   key: string;
   cells: readonly ReactNode[];
-  isHighlighted?: boolean;
 }
 
 export function Table({
@@ -38,8 +37,8 @@ export function Table({
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ key, cells, isHighlighted }) => (
-          <tr key={key} className={isHighlighted ? 'bg-accent-soft font-[650]' : 'text-t2'}>
+        {rows.map(({ key, cells }) => (
+          <tr key={key} className="text-t2">
             {columns.map((column, index) => (
               <td key={column} className={`px-1.5 py-0.5 align-baseline ${index > 0 ? 'wrap-anywhere' : 'min-w-16'}`}>
                 {cells[index]}

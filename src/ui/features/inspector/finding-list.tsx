@@ -1,4 +1,4 @@
-/** The findings about the selected object, with which its Why tab begins. */
+/** Lists the findings (diagnosed problems) of the selected object, at the top of the inspector's Why tab. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { findingTextOf, subjectOf } from '../../../diagnosis/findings/finding-words.ts';
@@ -9,7 +9,7 @@ import { well } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { ObjectLink } from './object-link.tsx';
 
-/** `own` are those about the object, among all current `findings`. */
+/** `own` are the object's findings. `findings` are all current ones, in which their causes are looked up. */
 export function FindingList({ own, findings }: Record<'own' | 'findings', readonly Finding[]>): JSX.Element | null {
   if (own.length === 0) return null;
   const causes = own.map((finding) => causeOf(finding, findings));

@@ -1,4 +1,7 @@
-/** Says when a stand-in, a recognised page or a user's definition runs in place of an image's real software. */
+/**
+ * The inspector's note on what is simulated in place of an image's software: a generic server (`standIn`), a recognised
+ * simple page (`ownPage`), or what the user has defined (`behaviour`).
+ */
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';

@@ -61,7 +61,7 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
   );
 }
 
-/** The close button is on the left: on the right, a second click would hit "Kill the leader", which moves there. */
+/** The close button is on the left. On the right, a double click would hit "Kill the leader", which moves there. */
 function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
   const { type, title, status, remark, belief, isFailing } = summaryOf(
     snapshot,

@@ -1,4 +1,4 @@
-/** A stale snapshot does not say who leads now, so nothing that is drawn from it may name a leader. */
+/** A stale snapshot is the last known state of a real swarm. Its leader may have changed, so none may be shown. */
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 
 /** Returns a stale snapshot without its leader, and any other snapshot as it is. */

@@ -1,4 +1,4 @@
-/** The inspector for a selected request: its outcome, the causes of a failure, and the offer to follow it. */
+/** The inspector for a selected request (a `flow`): its outcome, the causes of a failure, and a button to follow it. */
 
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';

@@ -1,4 +1,4 @@
-/** Resolves the selection to rows of the snapshot, and to the API request that returns it. */
+/** Looks up the selected object in the snapshot, and builds the Engine API request for the inspector's JSON tab. */
 import { t } from '@lingui/core/macro';
 import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';

@@ -27,7 +27,7 @@ interface Status {
   /** The managers' view, if it differs from the actual state and the status does not mention it. */
   belief?: string | undefined;
   isFailing: boolean;
-  /** Set for a task. */
+  /** How the views draw the object, if it is a task. */
   look?: TaskLook;
 }
 
@@ -99,7 +99,7 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected, log: readonl
   }
 }
 
-/** An object without a row may still exist: on one host only, in another swarm, or on the disks of stopped managers. */
+/** Describes an object that the snapshot lacks. It may exist on one host, in another swarm, or on stopped managers. */
 function unlistedSummary(snapshot: Snapshot, ref: ObjectRef): Summary {
   const { kind, id } = splitRef(ref);
   const title = `${kind} ${shortId(id)}`;
@@ -130,7 +130,7 @@ function hostStatus(machine: MachineView, node: NodeView | undefined, snapshot: 
     ...timedNotes(own, machine, node, snapshot.now).filter(({ kind }) => kind !== 'plate'),
     ...linkNotes(machine.name, cutsOf(snapshot).odd, snapshot.links),
   ];
-  // The role of a node that is out of service is the reason for that.
+  // For a failed node, `role` says why it is out of service, so its swarm role is added.
   const isOut = tone === 'failed' && machine.known !== 'node';
   const member = isOut && (machine.swarm === 'locked' ? 'manager' : (node ?? machine).role);
   const roles = member ? [role, member === 'manager' ? t`Manager` : t`Worker`] : [role];
@@ -170,7 +170,7 @@ function taskStatus(task: TaskView, snapshot: Snapshot): Status {
   return { ...common, status: placed(troubleWord(condition)), belief, ...(record && { remark: record }) };
 }
 
-/** Sets what is true of a task against its record, which says Running. Empty if the condition's own words do. */
+/** Says how a task's real state differs from the managers' record of Running. Empty if it needs no such sentence. */
 function contrastText(task: TaskView, node: string, look: TaskLook, snapshot: Snapshot): string {
   const cause = stopCause(task, machineNamed(snapshot, node));
   if (cause) return stillListed[cause](node);

@@ -1,4 +1,4 @@
-/** Fetches an object's events from the worker and derives the questions that they answer. */
+/** Fetches an object's events from the worker, and derives the questions that the Why tab can answer from them. */
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { isKeyEvent } from '../../../diagnosis/facts/key-events.ts';
 import { laneOf } from '../../../diagnosis/facts/lanes.ts';
@@ -19,7 +19,7 @@ export interface KnownQuestions {
 }
 
 const MOST_OWN_EVENTS = 4000;
-/** How far back the page looks for news about the object. */
+/** Only this many of the newest events are searched for changes to the object. */
 const RECENT_EVENTS = 2000;
 const REFRESH_MS = 300;
 const noEvents: readonly TraceEvent[] = [];

@@ -1,4 +1,4 @@
-/** Answers "Why not on that node?" with the scheduler's reason, and with the smallest change that worked on a copy of the cluster. */
+/** Answers "Why not on that node?" for a task: the scheduler's reason, and changes tested on a copy of the cluster. */
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';

@@ -1,4 +1,4 @@
-/** The Why tab: the findings about the selected object, a question with the chain of events that answers it, and the figures behind a decision. */
+/** The inspector's Why tab: the object's problems, and a question answered by the chain of events that led to it. */
 
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
@@ -28,7 +28,7 @@ const noEvents: readonly TraceEvent[] = [];
 interface WhyProps {
   inspected: Inspected;
   known: KnownQuestions;
-  /** The question that the user chose. If it no longer applies, the most pressing one is answered. */
+  /** The question that the user chose. If it no longer applies, the first (most urgent) one is answered. */
   asked: string;
   onAsk(question: string): void;
 }
@@ -95,11 +95,12 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   const hidesRemedy = useRemedies((state) => state.areHidden);
   const facts = question.remedy && !hidesRemedy ? [...question.facts, question.remedy] : question.facts;
   const ends = [question.event, ...question.also];
-  // The chain of a task that has not reached the scheduler can pass through the placement of its predecessor.
+  // Other tasks' decisions are skipped: the chain of an unscheduled task can include its predecessor's placement.
   const task = question.event.objects.find((object) => object.startsWith('task:'));
   const decision = chain
     .filter(isKind('scheduler.decision', 'scheduler.unfit'))
     .findLast(({ id, objects }) => (own.length > 0 ? eventWithId(own, id) : !task || objects.includes(task)));
+  const isAboutDecision = decision && (own.length > 0 || decision.id === question.event.id);
   const isAboutLeadership =
     question.event.kind !== 'node.state' &&
     ends.some(({ kind }) => kind.startsWith('raft.') || kind.startsWith('manager.leader.'));
@@ -118,11 +119,7 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
       )}
       <Chain chain={chain} ends={new Set(ends.map(({ id }) => id))} />
       {election ? <ElectionTable event={election} /> : decision && <Decision key={decision.id} event={decision} />}
-      <RuleLine
-        event={
-          election ?? (decision && (own.length > 0 || decision.id === question.event.id) ? decision : question.event)
-        }
-      />
+      <RuleLine event={election ?? (isAboutDecision ? decision : question.event)} />
     </>
   );
 }
