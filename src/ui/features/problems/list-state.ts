@@ -1,4 +1,4 @@
-/** Whether the problem list is open. Only the user opens and closes it. */
+/** The store of the problem list: whether the user has opened it, and where it is. */
 import { create } from 'zustand';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
@@ -9,14 +9,14 @@ export const LIST_ID = 'problem-list';
 
 const useList = create<{ isOpen: boolean; box: Box | null }>()(() => ({ isOpen: false, box: null }));
 
-/** Returns where the open list was placed on the stage, so that the inspector can keep off it. */
+/** Returns the box of the open list on the stage, so that the inspector can avoid it. */
 export const useListBox = (): Box | null => useList((state) => state.box);
 
 export function setListBox(box: Box | null): void {
   useList.setState({ box });
 }
 
-/** An incident hides the list, because even "No problems" would be a claim about the cluster. */
+/** An incident (a troubleshooting exercise) hides the list, because even "No problems" would give something away. */
 export function useIsListOpen(): boolean {
   const isWithheld = useCluster((state) => state.withheld !== null);
   const isHidden = useHiddenParts(({ hidden }) => hidden.includes('problems'));

@@ -1,4 +1,4 @@
-/** The count beside the caption, which opens the problem list. It is part of the first paint, so it needs no words of findings. */
+/** The count beside the caption, which opens the problem list. It is in the first paint, so it imports no diagnoses. */
 import { plural, t } from '@lingui/core/macro';
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
@@ -20,7 +20,7 @@ interface Tally {
 interface Props {
   /** False on a wall display, where the count is plain text. */
   hasControls: boolean;
-  /** The caption has room for it. It is shown anyway while its list is open. */
+  /** The caption has space for the count. It is shown anyway while its list is open. */
   isWanted: boolean;
 }
 
@@ -53,7 +53,7 @@ export function ProblemCount({ hasControls, isWanted }: Props): JSX.Element | nu
   );
 }
 
-/** A tab in the background stands for the present, so it says when its count of a real swarm is not current. */
+/** Puts the count in the browser tab's title, with a caveat if it is not the current one of a real swarm. */
 function useTabStatus(count: number): void {
   const isWatched = !useCapability('virtualTime');
   const caveat = useCluster((state) => isWatched && (isPast(state) ? t`Recorded` : state.snapshot?.stale && t`Stale`));

@@ -1,4 +1,4 @@
-/** Arranges the findings for the problem list: each root cause with all that follows from it, the worst first. */
+/** Groups the findings (diagnosed problems) for the problem list: each root cause with its effects, the worst first. */
 import type { Finding, Severity } from '../../../protocol/finding.ts';
 
 /** The worst comes first. */
@@ -15,7 +15,7 @@ export interface ProblemGroup {
 const bySeverity = (a: { severity: Severity }, b: { severity: Severity }): number =>
   SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
 
-/** Relies on the order of a snapshot's findings, in which a cause precedes its effects, and keeps it within a severity. */
+/** In `findings`, a cause must precede its effects, as in a snapshot. That order is kept within a severity. */
 export function groupFindings(findings: readonly Finding[]): ProblemGroup[] {
   const groupOf = new Map<string, ProblemGroup>();
   for (const finding of findings) {

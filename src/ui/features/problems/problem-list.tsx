@@ -1,6 +1,6 @@
 /**
- * The problem list. It floats over the stage, away from what the worst findings are about, and stays open while the user works elsewhere.
- * Long lists are shown a page at a time, so that hundreds of findings cost no more than a few.
+ * The problem list. It floats over the view, clear of the objects with the worst problems, and stays open while the
+ * user works elsewhere. Long lists are paged, so that hundreds of findings render as fast as a few.
  */
 import { plural, t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
@@ -45,14 +45,14 @@ export default function ProblemList(): JSX.Element {
     worst.map(({ root }) => subjectOf(root)),
   );
   const isPhone = useIsPhone();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the place moves the box.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new position moves the box.
   useLayoutEffect(() => {
     const stage = document.getElementById('stage');
     setListBox(stage && list.current && measureIn(stage)(list.current));
     return () => setListBox(null);
   }, [place]);
   useEffect(() => {
-    // Other controls lie between the list and whatever has opened it. A menu that closes moves the focus itself, within a frame.
+    // The list takes the focus, a frame later because a closing menu moves the focus itself.
     const frame = requestAnimationFrame(() => setTimeout(() => list.current?.focus()));
     return () => cancelAnimationFrame(frame);
   }, []);
