@@ -1,4 +1,4 @@
-/** Describes how reopened work differs from what was saved. */
+/** Saved work is reopened by replaying its inputs. This describes how the result differs from what was saved. */
 import { t } from '@lingui/core/macro';
 import type { ReplayDifference } from '../../../protocol/replay.ts';
 import { timeText } from '../../narration/time-text.ts';

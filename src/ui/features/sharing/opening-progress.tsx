@@ -24,9 +24,9 @@ export function OpeningProgress(): JSX.Element | null {
   const opening = useOpening((state) => state.opening);
   const isChoosing = useDialog(({ dialog }) => dialog === 'starts' || dialog === 'open' || dialog === 'assumptions');
   const isFirst = useCluster((state) => state.snapshot === null);
-  // These dialogs show the progress of forming themselves.
+  // These dialogs have their own progress bar for a new swarm.
   if (!opening || (isChoosing && opening.from === 'start')) return null;
-  // A modal dialog makes the rest of the page inert. Each report of progress looks for it anew.
+  // A modal dialog makes the rest of the page inert, so the progress card goes inside the topmost one.
   const parent = [...document.querySelectorAll('dialog:modal')].at(-1) ?? document.body;
   const coversCluster = showsReplay() && !isFirst;
   return createPortal(

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useOpening } from '../../state/opening.ts';
 
-/** A lesson whose session is damaged replaces the user's cluster after the refusal, so this follows the cluster. */
+/** The text follows the current cluster, because a lesson with a damaged session replaces it after the refusal. */
 export function useRemainingClusterText(): string {
   const kept = useOpening((state) => state.keptCluster);
   const isKept = useCluster((state) => state.sessionNumber === kept);

@@ -1,4 +1,4 @@
-/** The notices about a replay that turned out differently, could not be verified or was cancelled. */
+/** Saved work is opened by replaying it. These notices report a replay that differs, is unverified or cancelled. */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useState } from 'react';
 import type { ReplayDifference } from '../../../protocol/replay.ts';

@@ -1,4 +1,4 @@
-/** Shares the moment shown as a link, a file or an export. */
+/** The Share dialog: a link to the cluster at the time shown, and exports. It also reports a failure to open one. */
 
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
@@ -27,7 +27,7 @@ export default function ShareDialog() {
   return isWithheld && !hasFailed && lesson !== null ? <IncidentDialog id={lesson} /> : <MomentDialog />;
 }
 
-/** The session and its exports contain the commands that caused the fault, so an unsolved incident is shared by its id. */
+/** An unsolved incident (a troubleshooting exercise) is shared by its id, because its session reveals the fault. */
 function IncidentDialog({ id }: { id: string }) {
   return (
     <Dialog title={t`Share this exercise`} onClose={closeDialog} width="w-[620px]">

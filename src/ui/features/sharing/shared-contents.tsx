@@ -1,4 +1,4 @@
-/** Lists what a shared import contains, and lets the user choose between placeholders and their own values. */
+/** Lists the imported files, variables and secrets that a shared link contains, with the switch that masks them. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { SharedItem } from '../../../protocol/import.ts';

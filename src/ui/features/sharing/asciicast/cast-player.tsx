@@ -31,9 +31,8 @@ const PADDING = 34;
 export default function CastPlayer() {
   const cast = useCast((state) => state.cast);
   const host = cast?.title;
-  const close = () => closeDialog();
   return (
-    <Dialog title={host ? t`Terminal of ${host}` : t`Terminal`} onClose={close} width="w-[1000px]">
+    <Dialog title={host ? t`Terminal of ${host}` : t`Terminal`} onClose={() => closeDialog()} width="w-[1000px]">
       {cast && <Player cast={cast} />}
     </Dialog>
   );

@@ -1,9 +1,6 @@
 /**
- * Records terminal output as an asciicast (version 2: a header line, then `[seconds, "o", text]`). Timestamps are virtual time; players shorten
- * long waits to `idle_time_limit`.
- *
- * When the recording is shared, a line with a replaced private value appears at once, without the keystrokes and
- * corrections that led to it.
+ * Records terminal output as an asciicast (version 2: a header line, then `[seconds, "o", text]`), for Share.
+ * Timestamps are virtual time; players shorten long waits to `idle_time_limit`.
  */
 
 import { onNewSession } from '../../../state/cluster-store.ts';
@@ -51,8 +48,8 @@ export async function castOf(host: string, columns: number, rows: number, mask: 
 }
 
 /**
- * A typed value arrives key by key, so whole lines are masked. A line that changes appears at once and in its final form,
- * because its redraws hold pieces of the value.
+ * Replaces private values. A typed value arrives key by key, so whole lines are masked. A line that changes appears at
+ * once and in its final form, because its keystrokes and redraws hold pieces of the value.
  */
 export async function maskedOutput(written: readonly Written[], mask: MaskTexts, columns: number): Promise<Written[]> {
   const lines: Written[][] = [];

@@ -1,7 +1,7 @@
-/** The ways in which the line editor and the echo of waiting keys go back over their text. */
+/** Matches the sequences that move the cursor back over printed text: up, left, carriage return and backspace. */
 const REDRAWS = /\x1b\[\d*[AD]|\r(?![\r\n])|[\b]/;
 
-/** Returns the text that stays on the screen. Unlike in a terminal, a line stays whole where the editor forces a wrap. */
+/** Emulates a terminal to return the text that remains after all redraws. Wrapped rows are joined into one line. */
 export function settledText(output: string, columns: number): string {
   if (!REDRAWS.test(output)) return output;
   const rows: { cells: string[]; wraps: boolean }[] = [];

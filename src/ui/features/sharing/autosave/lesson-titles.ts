@@ -1,4 +1,4 @@
-/** Earlier releases saved only the id of a lesson, so My work looks up its title. */
+/** Adds the missing lesson titles to the list of saved work. Earlier releases saved only a lesson's id. */
 import { retrying } from '../../../../lib/retry.ts';
 import type { AutosaveSummary } from '../../../../protocol/autosave.ts';
 import { recordIn } from '../../../state/activity/record.ts';

@@ -1,4 +1,4 @@
-/** My work: the saved clusters, lessons, lab sheets and homework, in the order of the user's last action. */
+/** The My work list: the autosaved clusters, lessons, lab sheets and homework, ordered by the user's last action. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';

@@ -1,4 +1,4 @@
-/** A bar that covers nothing, and warns until all of this tab's work has been saved. Dismissing it only folds the explanation away. */
+/** The bar that warns while autosave is failing. Dismissing it only collapses the explanation. */
 import { t } from '@lingui/core/macro';
 import { TriangleAlert } from 'lucide-react';
 import { type JSX, useState } from 'react';

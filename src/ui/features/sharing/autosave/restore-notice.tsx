@@ -1,4 +1,4 @@
-/** Reports what happened to the autosaved cluster: it was restored, another tab has it, or it cannot be opened. Also shows the notices about any replay. It needs no answer. */
+/** The notices after opening saved work: it was restored, is open elsewhere, is damaged or replayed differently. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect } from 'react';
@@ -69,7 +69,7 @@ function AutosaveCard(): JSX.Element | null {
   useEffect(() => {
     if (!isRestored || sessionNumber === 0) return;
     const timer = setTimeout(dismissAutosaveNotice, SHOWN_MS);
-    // It would cover the notice of a command that waits.
+    // The card would cover the notice of a waiting command.
     const stopListening = useCluster.subscribe(
       ({ terminalWaits }) => Object.keys(terminalWaits).length > 0 && dismissAutosaveNotice(),
     );
@@ -79,7 +79,7 @@ function AutosaveCard(): JSX.Element | null {
     };
   }, [isRestored, sessionNumber]);
   const text = notice && noticeText(notice, sessionNumber > 1 || keptCluster !== null);
-  // An activity that continues speaks for itself, and the notice's buttons would end it.
+  // A resumed lesson or talk needs no notice, and the notice's buttons would end it.
   if (!notice || !text || (isRestored && (isGuided || isInDoubt || coversHistory))) return null;
   return (
     <aside aria-label={t`Saved work`} className={`${noticeCard} flex-wrap items-center`}>
@@ -93,7 +93,7 @@ function AutosaveCard(): JSX.Element | null {
   );
 }
 
-/** `isChosen`: the user has picked the cluster, so it need not be the last one. */
+/** `isChosen` is true if the user picked the cluster, and false if the last one was restored automatically. */
 function noticeText(notice: AutosaveNotice, isChosen: boolean): string | null {
   switch (notice.is) {
     case 'here': {

@@ -1,4 +1,4 @@
-/** One row of My work: what it is, how far the user has got, and when they last acted in it. */
+/** One row of the My work list: an autosaved cluster or lesson, the user's progress, and when they last used it. */
 import { t } from '@lingui/core/macro';
 import { BookOpen, Boxes, Columns2, Download, FileText, GraduationCap, Trash2 } from 'lucide-react';
 import { type JSX, useState } from 'react';
@@ -22,7 +22,7 @@ const ICONS = {
 
 interface Props {
   work: AutosaveSummary;
-  /** This tab shows it. */
+  /** The entry is open in this tab. */
   isOpen: boolean;
   onOpen(): void;
   onDelete(): void;

@@ -1,4 +1,4 @@
-/** Offers the HTML that embeds this moment in a slide or an article. It plays if time is playing now. */
+/** Offers the `<iframe>` code that embeds the shared cluster in a web page. The embed plays if time is playing now. */
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import type { JSX } from 'react';

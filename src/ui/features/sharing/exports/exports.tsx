@@ -1,4 +1,4 @@
-/** The files that Share saves: the cluster, a picture and a video, and the rarer formats folded away. */
+/** The export buttons of the Share dialog: session file, picture and video, with rarer formats in a collapsed part. */
 
 import { t } from '@lingui/core/macro';
 import { Download, Image } from 'lucide-react';
@@ -24,6 +24,7 @@ import { viewAsSvg } from './view-svg.ts';
 
 const MAX_EVENTS = 50_000;
 
+/** Replaces the private values in exported data with placeholders. */
 type Mask = <Value>(value: Value, as?: 'export' | 'terminal') => Promise<Value>;
 
 const unmasked: Mask = async (value) => value;
@@ -37,7 +38,7 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
   const hasBookmarks = useBookmarks((state) => bookmarksOf(state, sessionNumber).length > 0);
   const link = shared && shared.address.length <= longestLink ? shared.address : null;
   const stem = fileName();
-  /** `work` returns what to say when it is done. */
+  /** Runs one export at a time. `work` returns the status message. */
   const run = async (work: () => Promise<string>): Promise<void> => {
     if (status.isBusy) return;
     setStatus({ text: t`Exporting…`, isBusy: true });
@@ -130,7 +131,7 @@ function fileName(): string {
   return `swarmscope-${start?.name.replace(/[^\w-]+/g, '-') ?? 'cluster'}-${Math.round((snapshot?.now ?? 0) / 1e6)}s`;
 }
 
-/** Returns the events that the worker still has, up to the moment shown. */
+/** Returns, as JSON, the events that the worker still has, up to the time shown. */
 async function eventLog(mask: Mask): Promise<string> {
   const { start, snapshot } = useCluster.getState();
   const events = await mask(await fetchEvents({ limit: MAX_EVENTS }));

@@ -21,7 +21,7 @@ export interface Figure {
   picture: string;
 }
 
-/** Visits each bookmark to take its picture, then returns to the moment shown. The resulting page has no scripts. */
+/** Visits each bookmark to take its picture, then returns to the time shown. The resulting page has no scripts. */
 export async function handout(): Promise<string> {
   const before = useCluster.getState();
   const { address } = await shareMoment();

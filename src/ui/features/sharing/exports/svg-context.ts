@@ -1,6 +1,6 @@
 /**
- * A 2D context that writes SVG. It implements the part of the canvas API that the map uses, so the map's own painting
- * code produces a scalable, editable image.
+ * A 2D context that writes SVG. It implements the part of the canvas API that the map of large clusters uses, so the
+ * map's own painting code produces a scalable, editable image.
  */
 import { escapeHtml } from '../../../../lib/escape-html.ts';
 import type { IconPath } from '../../../views/overview/map/icons.tsx';
@@ -11,16 +11,16 @@ export class SvgContext {
   lineWidth = 1;
   globalAlpha = 1;
   font = '10px sans-serif';
-  readonly #ruler = document.createElement('canvas').getContext('2d')!;
+  readonly #measurer = document.createElement('canvas').getContext('2d')!;
   #dash: readonly number[] = [];
-  #marks: string[] = [];
+  #elements: string[] = [];
   #path = '';
   #transform = '';
-  readonly #saved: (() => void)[] = [];
+  readonly #restoreStack: (() => void)[] = [];
 
   /** Returns the elements that have been drawn. */
   markup(): string {
-    return this.#marks.join('\n');
+    return this.#elements.join('\n');
   }
 
   /** An SVG has no pixel density to scale for. */
@@ -29,22 +29,22 @@ export class SvgContext {
   save(): void {
     const { strokeStyle, lineWidth } = this;
     const transform = this.#transform;
-    this.#saved.push(() => {
+    this.#restoreStack.push(() => {
       Object.assign(this, { strokeStyle, lineWidth });
       this.#transform = transform;
     });
   }
 
   restore(): void {
-    this.#saved.pop()?.();
+    this.#restoreStack.pop()?.();
   }
 
   translate(x: number, y: number): void {
-    this.#transform += `translate(${this.#at(x, y)})`;
+    this.#transform += `translate(${this.#point(x, y)})`;
   }
 
   scale(x: number, y: number): void {
-    this.#transform += `scale(${this.#at(x, y)})`;
+    this.#transform += `scale(${this.#point(x, y)})`;
   }
 
   setLineDash(dash: readonly number[]): void {
@@ -56,11 +56,11 @@ export class SvgContext {
   }
 
   moveTo(x: number, y: number): void {
-    this.#path += `M${this.#at(x, y)}`;
+    this.#path += `M${this.#point(x, y)}`;
   }
 
   lineTo(x: number, y: number): void {
-    this.#path += `${this.#path === '' ? 'M' : 'L'}${this.#at(x, y)}`;
+    this.#path += `${this.#path === '' ? 'M' : 'L'}${this.#point(x, y)}`;
   }
 
   closePath(): void {
@@ -83,52 +83,54 @@ export class SvgContext {
     const steps = Math.ceil((to - from) / (Math.PI / 2));
     this.lineTo(...point(from));
     for (let step = 1; step <= steps; step++)
-      this.#path += `A${this.#at(radius, radius)} 0 0 1 ${this.#at(...point(from + ((to - from) * step) / steps))}`;
+      this.#path += `A${this.#point(radius, radius)} 0 0 1 ${this.#point(...point(from + ((to - from) * step) / steps))}`;
   }
 
   fill(): void {
-    this.#mark(`<path d="${this.#path}" fill="${this.fillStyle}"`);
+    this.#addElement(`<path d="${this.#path}" fill="${this.fillStyle}"`);
   }
 
-  /** Only an icon is transformed. */
+  /** Strokes the icon, or else the current path. The transform applies only to icons. */
   stroke(icon?: IconPath): void {
     const asIcon = icon ? ` transform="${this.#transform}" stroke-linecap="round" stroke-linejoin="round"` : '';
-    this.#mark(`<path d="${icon?.d ?? this.#path}" fill="none" ${this.#line()}${asIcon}`);
+    this.#addElement(`<path d="${icon?.d ?? this.#path}" fill="none" ${this.#strokeAttributes()}${asIcon}`);
   }
 
   fillRect(x: number, y: number, w: number, h: number): void {
-    this.#mark(`<path d="M${this.#at(x, y)}h${rounded(w)}v${rounded(h)}h${rounded(-w)}Z" fill="${this.fillStyle}"`);
+    this.#addElement(
+      `<path d="M${this.#point(x, y)}h${rounded(w)}v${rounded(h)}h${rounded(-w)}Z" fill="${this.fillStyle}"`,
+    );
   }
 
   /** Only clearing the whole image is supported, which the map does before it paints. */
   clearRect(): void {
-    this.#marks = [];
+    this.#elements = [];
   }
 
   fillText(text: string, x: number, y: number): void {
-    this.#mark(`<text ${this.#letters(text, x, y)} fill="${this.fillStyle}"`, text);
+    this.#addElement(`<text ${this.#textAttributes(text, x, y)} fill="${this.fillStyle}"`, text);
   }
 
   measureText(text: string): TextMetrics {
-    this.#ruler.font = this.font;
-    return this.#ruler.measureText(text);
+    this.#measurer.font = this.font;
+    return this.#measurer.measureText(text);
   }
 
-  #mark(beginning: string, text?: string): void {
+  #addElement(beginning: string, text?: string): void {
     const alpha = this.globalAlpha < 1 ? ` opacity="${rounded(this.globalAlpha)}"` : '';
-    this.#marks.push(`${beginning}${alpha}${text === undefined ? '/>' : `>${escapeHtml(text)}</text>`}`);
+    this.#elements.push(`${beginning}${alpha}${text === undefined ? '/>' : `>${escapeHtml(text)}</text>`}`);
   }
 
-  #at(x: number, y: number): string {
+  #point(x: number, y: number): string {
     return `${rounded(x)} ${rounded(y)}`;
   }
 
-  #line(): string {
+  #strokeAttributes(): string {
     const dash = this.#dash.length > 0 ? ` stroke-dasharray="${this.#dash.join(' ')}"` : '';
     return `stroke="${this.strokeStyle}" stroke-width="${this.lineWidth}"${dash}`;
   }
 
-  #letters(text: string, x: number, y: number): string {
+  #textAttributes(text: string, x: number, y: number): string {
     // The length is fixed, so that a fallback font takes no more space.
     const { width } = this.measureText(text);
     return [

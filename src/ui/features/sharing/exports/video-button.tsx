@@ -1,4 +1,4 @@
-/** Offers a video of the recording. The encoders load with its dialog. */
+/** The Share dialog's "Save a video" button. The encoders load lazily, with the dialog that it opens. */
 import { t } from '@lingui/core/macro';
 import { Video } from 'lucide-react';
 import { type JSX, Suspense, useEffect, useRef } from 'react';

@@ -1,4 +1,4 @@
-/** Starts the export of a video and shows its progress. Being modal, it keeps the user from acting in the past. */
+/** Starts a video export and shows its progress. It is modal, so that the user cannot act while the export rewinds. */
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';

@@ -1,4 +1,7 @@
-/** The parts of the recording that Share offers as a video. */
+/**
+ * Chooses the time span of a video: the last 30 seconds, or the latest story (a narrated change, such as a failover). A
+ * beat is the span of one caption.
+ */
 import type { Beat } from '../../../../protocol/beat.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import { jointsOf, storyIdOf } from '../../../../protocol/joint-beats.ts';
@@ -8,13 +11,13 @@ export interface Span {
   until: Micros;
 }
 
-/** A story's video shows this much of the calm before and after it. */
+/** A story's video includes this much time before and after it. */
 const MARGIN: Micros = 1_000_000;
 const RECENT: Micros = 30_000_000;
 
 export const recentSpan = (now: Micros): Span => ({ from: Math.max(0, now - RECENT), until: now });
 
-/** Returns the latest story that has begun by `now`, as far as the recording goes, which is up to `end`. */
+/** Returns the span of the latest story that has begun by `now`. `end` is the end of the recording. */
 export function storySpan(beats: readonly Beat[], now: Micros, end: Micros): Span | null {
   const trigger = beats.findLast(({ at, story }) => story && at <= now)?.story?.trigger;
   if (trigger === undefined) return null;
@@ -31,7 +34,7 @@ export function storySpan(beats: readonly Beat[], now: Micros, end: Micros): Spa
   };
 }
 
-/** Estimates the share of a video that is done at `at`. Beats are on screen for similar times, whatever their duration. */
+/** Estimates the fraction of a video that is done at `at`. All beats play for about equally long. */
 export function shareDone(beats: readonly Beat[], { from, until }: Span, at: Micros): number {
   if (at >= until) return 1;
   const starts = [from, ...beats.map((beat) => beat.at).filter((start) => start > from && start < until)];

@@ -1,4 +1,4 @@
-/** Makes a video of a part of the recording. It only looks back, and then returns to the moment that was shown. */
+/** Exports a video by replaying a part of the cluster's history, and then returns to the time that was shown. */
 
 import { t } from '@lingui/core/macro';
 import { lengthMs } from '../../../../protocol/request-story.ts';
@@ -65,7 +65,7 @@ async function videoOf({ from: wanted, until }: Span, name: string, job: ExportJ
   });
 }
 
-/** The playhead may have stood between two events of the same microsecond. */
+/** Seeks back to exactly this snapshot, which may lie between two events of the same microsecond. */
 async function returnTo({ now, eventCount }: Snapshot): Promise<void> {
   for (const target of [{ at: now }, { event: eventCount }, { before: eventCount + 1 }]) {
     await lookAt(target);

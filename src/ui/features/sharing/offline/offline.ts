@@ -6,7 +6,7 @@ export async function startOffline(): Promise<void> {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator) || !location.protocol.startsWith('http')) return;
   const registration = await navigator.serviceWorker.register('./sw.js');
   const announce = (): void => {
-    // The first installation is not an update. The controller cannot tell: it may be the worker of the English page, a folder above.
+    // The first installation is not an update. `controller` is no guide: it may be the English page's worker.
     if (registration.waiting && registration.active) showAutosaveNotice({ is: 'new version' });
   };
   const followInstallation = (): void => registration.installing?.addEventListener('statechange', announce);

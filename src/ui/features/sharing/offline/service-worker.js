@@ -1,7 +1,7 @@
 /**
- * Serves the page offline. Each release is fetched whole into a cache of its own, and takes over when a tab asks for it. Other tabs still
- * run the old release then, so its cache stays until they are gone. The build fills in the two placeholders (`tooling/plugins/offline.ts`),
- * and adds the manual and the lessons' pages (`side-folders.mjs`).
+ * Serves the page offline. Each release is fetched whole into its own cache, and takes over when a tab asks for it. The
+ * old cache stays until the tabs that run it are gone. The build fills in the two placeholders
+ * (`tooling/plugins/offline.ts`), and adds the manual and the lessons' pages (`side-folders.mjs`).
  */
 const version = 'VERSION';
 const files = ['FILES'];
@@ -18,7 +18,7 @@ async function install() {
   // The HTTP cache may still hold the previous release's page.
   const page = await fetch('./', { cache: 'reload' });
   if (!page.ok) throw new Error(`The page could not be fetched (status ${page.status}).`);
-  // So may a CDN, or a host in the middle of a deployment. The browser tries again at the next visit.
+  // A CDN, or a host in mid-deployment, may also serve an old page. The browser tries again at the next visit.
   const needed = (await page.clone().text()).match(/\.\/assets\/[\w.-]+/g) ?? [];
   if (!needed.every((file) => files.includes(file))) throw new Error('The page belongs to another release.');
   const cache = await caches.open(current);
@@ -32,7 +32,7 @@ async function otherCaches() {
   return (await caches.keys()).filter((name) => isOwn(name) && name !== current);
 }
 
-/** Deletes the other releases unless a tab may need them. `upToDate` is the id of a tab that is known to run this one. */
+/** Deletes the other releases unless a tab may need them. `upToDate` is the id of a tab known to run this one. */
 async function deleteUnused(upToDate) {
   const [tabs, names] = await Promise.all([self.clients.matchAll(), otherCaches()]);
   const { installing, waiting } = self.registration;
