@@ -1,4 +1,4 @@
-/** The tabs of the area below the picture: a host's terminal, the editor and the Browser. */
+/** The tabs of the dock, the panel below the view: a host's terminal, the editor and the Browser. */
 
 import { t } from '@lingui/core/macro';
 import { Columns2 } from 'lucide-react';
@@ -108,19 +108,17 @@ function enter(host: string): void {
   setTimeout(requestTerminalFocus);
 }
 
+function roleText(role: string | null, isLeader: boolean): string {
+  if (isLeader) return t`Leader`;
+  if (role === 'manager') return t`Manager`;
+  return role === 'worker' ? t`Worker` : t`Not in the swarm`;
+}
+
 function hostSections(current: string): MenuSection[] {
   const items = (useCluster.getState().snapshot?.machines ?? []).map(({ name, power, role, isLeader }) => ({
     label: name,
     isName: true,
-    description: !power
-      ? t`Powered off`
-      : isLeader
-        ? t`Leader`
-        : role === 'manager'
-          ? t`Manager`
-          : role === 'worker'
-            ? t`Worker`
-            : t`Not in the swarm`,
+    description: power ? roleText(role, isLeader) : t`Powered off`,
     checked: name === current,
     disabled: !power,
     onAction: () => {

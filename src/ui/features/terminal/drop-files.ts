@@ -1,6 +1,4 @@
-/**
- * Copies text files that are dropped on a terminal to its host. Binary and oversized files are refused with a message.
- */
+/** Copies text files that are dropped on a terminal to its host. Binary and oversized files get an error message. */
 
 import { t } from '@lingui/core/macro';
 import { decodeText } from '../../../lib/decode-text.ts';
@@ -11,7 +9,6 @@ import { send } from '../../state/worker-client.ts';
 const MAX_BYTES = 1_000_000;
 const MOST_FILES = 20;
 
-/** Listens on the terminal's element. */
 export function takeDroppedFiles(element: HTMLElement, host: string): void {
   const onDragOver = (event: DragEvent) => {
     if (!event.dataTransfer?.types.includes('Files')) return;

@@ -1,6 +1,6 @@
 /**
- * Sizes a terminal for a projector. The xterm always has its greatest height, because programs lay out their progress for it, and
- * its element shows only the rows of the latest commands. Nobody in a class can scroll, so a table gets the type at which it is whole.
+ * Sizes a terminal in Presentation mode. The xterm keeps its full height, because programs lay out their progress for
+ * it, and its element shows only the latest commands. A class cannot scroll, so the font shrinks until a table fits.
  */
 import { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
@@ -13,7 +13,7 @@ import type { TableFit } from './fit-tables.ts';
 import { type Excerpt, lastCommands } from './last-commands.ts';
 
 const MAX_WINDOW_SHARE = 0.42;
-/** A table that does not fit at this share of the chosen type size scrolls. */
+/** The font shrinks to this share of the chosen size at most. A table that still does not fit scrolls. */
 const LEAST_TYPE_SHARE = 0.65;
 const REFIT_MS = 60;
 /** A terminal that has been lowered shows this many of its last rows. */
@@ -37,7 +37,7 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
     const { active } = terminal.buffer;
     if (active.type === 'alternate') return { start: 0, end: terminal.rows, tableColumns: 0 };
     const whole = lastCommands(active, count, isTyping);
-    // A scene's step talks about its output, so that stays.
+    // A talk's step refers to its output, so that stays visible.
     const isLowered = stepHosts === null && lowerings !== useDock.getState().lowerings;
     return isLowered ? { ...whole, start: Math.max(whole.start, whole.end - LOWERED_ROWS) } : whole;
   };
@@ -81,7 +81,7 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
   const fitSoon = throttled<unknown>(fit, REFIT_MS);
   terminal.onWriteParsed(fitSoon);
   terminal.onResize(fitSoon);
-  // xterm puts off a resize while it is out of sight.
+  // xterm postpones a resize while it is hidden.
   const resizes = new ResizeObserver(fitSoon);
   resizes.observe(screen);
   addEventListener('resize', fitSoon);

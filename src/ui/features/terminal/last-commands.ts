@@ -1,4 +1,4 @@
-/** Finds the latest commands on a terminal's screen by their prompts, whether they were typed or printed by a button. */
+/** Finds the rows of the latest commands in a terminal by their prompts, so that a projector can show only those. */
 import type { IBuffer } from '@xterm/xterm';
 import { TableWidth } from './table-width.ts';
 
@@ -13,7 +13,7 @@ export interface Excerpt {
   tableColumns: number;
 }
 
-/** Returns the rows of the last `count` commands and their output. The open prompt below them counts only `withPrompt`. */
+/** Returns the rows of the last `count` commands and their output. `withPrompt` adds the prompt below them. */
 export function lastCommands(buffer: IBuffer, count: number, withPrompt: boolean): Excerpt {
   const { baseY, cursorY } = buffer;
   const [open, ...earlier] = linesUpFrom(buffer, baseY + cursorY);

@@ -1,4 +1,4 @@
-/** Highlights the lines of output that prove the answer of a scene's step. */
+/** In a talk, highlights the lines of output that prove a step's answer: those that contain its `proof` text. */
 import type { Terminal } from '@xterm/xterm';
 import { palettes } from '../../look/palette.ts';
 import { useProjectedTerminal } from '../../state/projected-terminal.ts';

@@ -1,4 +1,4 @@
-/** Keeps the marks for a subject, such as the selected object, up to date while the terminal prints and scrolls. */
+/** Keeps highlights (xterm decorations) on the rows that match a value, such as the selected object, during output. */
 import type { IDecoration, IDecorationOptions, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -23,7 +23,7 @@ export const HOVERED: Subject<ObjectRef> = objectIn('hover', 60);
 
 type MarksInRow<T> = (row: number, subject: T) => Omit<IDecorationOptions, 'marker'>[];
 
-/** Returns a function that stops it. */
+/** Marks each visible row as `marksIn` says. Returns a function that stops it. */
 export function keepMarked<T>(terminal: Terminal, subject: Subject<T>, marksIn: MarksInRow<T>): () => void {
   let marks: (IDecoration | undefined)[] = [];
   const refresh = throttled(() => {

@@ -19,9 +19,7 @@ function namesAt(terminal: Terminal, line: number, host: string): NameInLine[] {
   return snapshot && text !== '' ? namesInLine(text, snapshot, host) : [];
 }
 
-/**
- * Turns names into links. `hovering` is called when the pointer enters or leaves one. Returns a function that stops it.
- */
+/** `onHover` is called when the pointer enters or leaves a link. Returns a function that stops the marking. */
 export function linkNames(terminal: Terminal, host: string, hovering: (ref: ObjectRef | null) => void): () => void {
   terminal.registerLinkProvider({
     provideLinks: (y, found) => {

@@ -61,7 +61,7 @@ function pageIn(url: string, snapshot: Snapshot, host: string): string | null {
 
 const SHORT_ID_LENGTH = 12;
 
-/** Searches the rows, because an index of a large cluster's names costs far more than the few words of a line. */
+/** Searches linearly, because indexing a large cluster's names costs far more than the few words of a line. */
 function objectNamed({ machines, nodes, services, tasks }: Snapshot, word: string): ObjectRef | null {
   const hasId = ({ id }: { id: string }): boolean =>
     word.length === SHORT_ID_LENGTH ? id.startsWith(word) : id === word;

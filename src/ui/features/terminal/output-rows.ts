@@ -1,4 +1,4 @@
-/** Tells the dock how many rows the latest command takes, with its output and the next prompt. */
+/** Reports how many rows the latest command takes, so that the dock (the terminal's panel) can grow to show them. */
 import type { IMarker, Terminal } from '@xterm/xterm';
 import { isDockRaised, noteOutputRows, useDock } from '../../state/dock.ts';
 import { isRunningScript, onCommandRun } from '../../state/worker-client.ts';
@@ -8,7 +8,7 @@ const FULL_SCREEN = 24;
 /** Compose cuts its progress display to the terminal's height, so its output never shows how many rows it needs. */
 const FITS_ITSELF = /\bdocker[ -]compose\b[^|;&]* (up|down|create|start|stop|restart|kill|rm|pull|push)\b/;
 
-/** Output can arrive just before the snapshot with its story. The terminal must not rise only to sink again. */
+/** Output can precede the snapshot whose narration lowers the dock. This delay keeps it from bouncing. */
 const STORY_LAG_MS = 120;
 
 export function reportOutputRows(terminal: Terminal, host: string): { markCommand(): void; stop(): void } {

@@ -1,4 +1,4 @@
-/** The terminal in front of a class. It rises over the stage for the latest output, and has a prompt and tabs only while the speaker types. */
+/** The terminal in Presentation mode. It grows over the view for output, and has tabs only while the speaker types. */
 import { t } from '@lingui/core/macro';
 import { AArrowDown, AArrowUp } from 'lucide-react';
 import { type JSX, useEffect, useLayoutEffect, useState } from 'react';
@@ -18,7 +18,7 @@ import { TerminalPanel } from './terminal-panel.tsx';
 
 const TABS_HEIGHT = 32;
 const PADDING = 4;
-/** It rests at two rows, in which most commands cover nothing. */
+/** The height that the layout reserves: two rows, so that most commands cover nothing. */
 const RESERVED_EMS = 2.7;
 
 export function ProjectedTerminal(): JSX.Element {

@@ -1,4 +1,4 @@
-/** Explains a REPLICAS figure that the last command has printed, if the picture has another. The output stays Docker's own. */
+/** Explains why the REPLICAS column of `docker service ls` differs from the view. The output stays Docker's own. */
 import { type JSX, useEffect, useState } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useRemedies } from '../../state/findings.ts';

@@ -1,6 +1,6 @@
 /**
- * Finds the text that is new on a terminal's screen. It compares screens, not output, so a program may redraw its lines
- * in any way and as often as it likes.
+ * Finds the text that is new on a terminal's screen, for screen readers. It compares screens, not output, so a program
+ * may redraw its lines in any way and as often as it likes.
  */
 import type { IBuffer, IMarker, Terminal } from '@xterm/xterm';
 
@@ -33,7 +33,7 @@ export class ScreenChanges {
   /** The lines of a full-screen program, such as `watch`. */
   #alternate: string[] = [];
   /** Follows the first known line into the scrollback. xterm disposes of it when that line is cleared or dropped. */
-  #top: IMarker | undefined;
+  #topMarker: IMarker | undefined;
 
   constructor(terminal: Terminal) {
     this.#terminal = terminal;
@@ -43,24 +43,26 @@ export class ScreenChanges {
   /** Returns the lines that are new since the last call, without the echo of the keys `typed`. */
   take(typed = ''): string[] {
     const { normal, active } = this.#terminal.buffer;
-    if (this.#top?.isDisposed) {
-      this.#top = undefined;
+    if (this.#topMarker?.isDisposed) {
+      this.#topMarker = undefined;
       this.#normal = { lines: [] };
     }
-    const screen = readScreen(normal, this.#top?.line ?? normal.baseY);
+    const screen = readScreen(normal, this.#topMarker?.line ?? normal.baseY);
     const alternate = active.type === 'alternate' ? readScreen(active, 0).lines : [];
     const changes = [...newText(this.#normal, screen.lines, typed), ...newText({ lines: this.#alternate }, alternate)];
     this.#alternate = alternate;
     if (active.type === 'normal') {
-      this.#top?.dispose();
-      this.#top = this.#terminal.registerMarker(startOfLine(normal, normal.baseY) - normal.baseY - normal.cursorY);
+      this.#topMarker?.dispose();
+      this.#topMarker = this.#terminal.registerMarker(
+        startOfLine(normal, normal.baseY) - normal.baseY - normal.cursorY,
+      );
     }
-    this.#normal = readScreen(normal, this.#top?.line ?? normal.baseY);
+    this.#normal = readScreen(normal, this.#topMarker?.line ?? normal.baseY);
     return changes;
   }
 
   dispose(): void {
-    this.#top?.dispose();
+    this.#topMarker?.dispose();
   }
 }
 

@@ -1,4 +1,4 @@
-/** Commands to run with one click: as many as fit on the line. */
+/** The chips in the terminal's header that run a suggested command. It shows as many as fit on the line. */
 
 import { t } from '@lingui/core/macro';
 import { Button } from '../../components/button.tsx';

@@ -21,7 +21,7 @@ export function suggestions(snapshot: Snapshot, hostName: string | null, selecti
     (isTelling || hasDeadHost ? serviceActedOn(snapshot) : undefined) ??
     serviceOfInterest(snapshot);
   const inspect = service ? `docker service ps ${service.name}` : 'docker service ls';
-  // A session's only shell is on none of the nodes, and an incident hides the state of each host.
+  // The shell of a real swarm is on none of the nodes, and a troubleshooting exercise hides each host's state.
   if (!hasCapability('shells') || !host || host.known === 'node')
     return [...new Set(['docker node ls', 'docker service ls', inspect])];
   if (!host.power) return [];
@@ -35,7 +35,7 @@ export function suggestions(snapshot: Snapshot, hostName: string | null, selecti
     ];
   const request = requestTo(snapshot, [...(service ? [service] : []), ...snapshot.services]);
   if (host.role !== 'manager') return ['docker ps', ...request, 'docker info'];
-  // While a story is told, no command follows the leader or the counts, which change from one moment to the next.
+  // While a change is narrated, the leader and the counts keep changing, so the suggestions ignore them.
   if (isTelling ? story.steps.includes('quorum-lost') : !snapshot.quorum?.leader)
     return ['docker node ls', ...request, 'docker ps'];
   if (hasDeadHost || (isTelling && service)) {
@@ -46,19 +46,14 @@ export function suggestions(snapshot: Snapshot, hostName: string | null, selecti
   if (service.updateStatus?.state === 'paused') return [inspect, `docker service rollback ${service.name}`];
   if (service.running < service.desired) return ['docker service ls', `docker service ps --no-trunc ${service.name}`];
   const node = selectedNode(snapshot, selection);
-  const first = node
-    ? `docker node ps ${node.name}`
-    : selection
-      ? inspect
-      : snapshot.services.length > 1
-        ? 'docker service ls'
-        : 'docker node ls';
+  const overview = snapshot.services.length > 1 ? 'docker service ls' : 'docker node ls';
+  const first = node ? `docker node ps ${node.name}` : selection ? inspect : overview;
   const scaled = selectedService(snapshot, selection) ?? application(snapshot, service);
   const scale = isScalable(scaled) ? `docker service scale ${scaled.name}=${scaled.desired + 4}` : inspect;
   return [...new Set([first, scale, ...request])];
 }
 
-/** Leads from the first machine to a client that is connected to its swarm. */
+/** Returns the commands that lead from creating the first machine to a client that is connected to its swarm. */
 function laptopSuggestions({ machines, quorum }: Snapshot): string[] {
   const others = machines.filter((machine) => !isLaptop(machine));
   const name = (others.find(({ role }) => role === 'manager') ?? others[0])?.name;
@@ -73,7 +68,7 @@ function selectedService(snapshot: Snapshot, selection: ObjectRef | null): Servi
   return serviceWithId(snapshot, kind === 'task' ? (taskWithId(snapshot, id)?.serviceId ?? null) : id);
 }
 
-/** The service that the user's last action has changed, or else the first that it has cost a task. */
+/** Returns the service that the user's last action changed, or else the first that lost a task through it. */
 function serviceActedOn(snapshot: Snapshot): ServiceView | undefined {
   const { lastAction, tasks } = snapshot;
   if (!lastAction) return undefined;
@@ -91,7 +86,7 @@ function lostHosts(snapshot: Snapshot): Set<string | null> {
   return new Set(snapshot.machines.filter(isLost).map(({ name }) => name));
 }
 
-/** A service in trouble; otherwise the first with a web port. */
+/** Returns a service with a paused update or missing tasks, or else the first with a web port, or else the first. */
 function serviceOfInterest({ services }: Snapshot): ServiceView | undefined {
   return (
     services.find(
@@ -102,11 +97,11 @@ function serviceOfInterest({ services }: Snapshot): ServiceView | undefined {
   );
 }
 
-/** A node has each of its own ports only once, so further replicas might wait for one. */
+/** A host-mode port allows one task per node, so further replicas of such a service might stay pending. */
 const isScalable = (service: ServiceView): boolean =>
   service.mode === 'replicated' && isStateless(service) && !service.ports.some(({ mode }) => mode === 'host');
 
-/** Returns the service that is most worth scaling: the one that a proxy calls, or else this one, or else any that can be. */
+/** Returns the service to scale: the one that a proxy calls, or else this one, or else any that is scalable. */
 function application(snapshot: Snapshot, service: ServiceView): ServiceView {
   const called = canProxy(service) ? callNeighbours(service.id, 'called', snapshot) : [];
   const behind = snapshot.services.filter(({ id }) => called.includes(id));
@@ -117,7 +112,7 @@ function selectedNode(snapshot: Snapshot, selection: ObjectRef | null): MachineV
   return snapshot.machines.find(({ name, nodeId }) => nodeId !== null && selection === `machine:${name}`);
 }
 
-/** Behind a proxy, it takes the route on which the clients reach the application. */
+/** Returns a `curl` command for the first published web port. Behind a proxy, it uses the clients' host and path. */
 function requestTo({ network }: Snapshot, services: readonly ServiceView[]): string[] {
   const port = services.flatMap(webPortsOf).find(({ mode }) => mode === 'ingress')?.published;
   if (port === undefined) return [];

@@ -1,7 +1,7 @@
 /** Measures the tables in a terminal's output, which arrives in pieces of any length. */
 
 const ESCAPES = /\u001b\[[0-9;?]*[A-Za-z]/g;
-/** Wider rows wrap after all. */
+/** Rows that are wider than this are wrapped. */
 const MOST_COLUMNS = 400;
 
 export class TableWidth {

@@ -14,7 +14,7 @@ export default function TerminalBody({ host }: { host: string }) {
   const readerMode = useSettings((state) => state.readerMode);
 
   // A new cluster gets new terminals.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: worldNumber is the reason to start anew.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new `sessionNumber` means a new cluster.
   useEffect(() => {
     const made = views.current;
     return () => {
@@ -23,7 +23,7 @@ export default function TerminalBody({ host }: { host: string }) {
     };
   }, [sessionNumber]);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: worldNumber: after it the host's terminal is another one.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: in a new cluster, the host has a new terminal.
   useEffect(() => {
     let current = true;
     const shown = viewOf(views.current, host, parent.current);

@@ -1,4 +1,4 @@
-/** The panel below the picture: a host's terminal, with the editor or the Browser in front of it or beside it. */
+/** The dock, the panel below the view: a host's terminal, with the editor or the Browser in front of or beside it. */
 
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
@@ -139,13 +139,8 @@ export function TerminalPanel({
           >
             <Suspense fallback={null}>
               <ErrorBoundary resetKey={tab}>
-                {tab === 'browser' ? (
-                  <BrowserWindow />
-                ) : editor ? (
-                  <EditorPane key={editor.id} document={editor} />
-                ) : (
-                  <NoDocument />
-                )}
+                {tab === 'browser' && <BrowserWindow />}
+                {tab === 'editor' && (editor ? <EditorPane key={editor.id} document={editor} /> : <NoDocument />)}
               </ErrorBoundary>
             </Suspense>
           </section>
@@ -155,7 +150,7 @@ export function TerminalPanel({
   );
 }
 
-/** A lesson suggests no commands, because they could lead away from its goals. On a phone, a prompt stands in their place. */
+/** Lessons suggest no commands, which could distract from their goals. A phone shows this prompt instead. */
 function PromptButton({ isShown }: { isShown: boolean }): ReactNode {
   const startTyping = (): void => {
     // A phone opens its keyboard only if the focus moves during the tap.

@@ -1,4 +1,4 @@
-/** Says why a terminal's command does not go on, and offers what it needs. */
+/** Says why a terminal's command is waiting (time is paused, or the past is shown), with a button to continue. */
 
 import { t } from '@lingui/core/macro';
 import { ChevronsRight, Play } from 'lucide-react';

@@ -36,9 +36,7 @@ export interface TerminalView {
   dispose(): void;
 }
 
-/**
- * Creates a host's terminal in `parent`. It waits for the monospaced font, because xterm measures its cells only once.
- */
+/** Creates a host's terminal in `parent`. It waits for the font, because xterm measures its cells only once. */
 export async function createTerminalView(host: string, parent: HTMLElement): Promise<TerminalView> {
   await fontLoaded();
   const isProjected = useProjectedTerminal.getState().isShown;
@@ -135,8 +133,8 @@ function keepForTerminal(event: KeyboardEvent, terminal: Terminal): boolean {
 }
 
 /**
- * A preview belongs to the current line, so any other key closes it; Escape does only that. On a Mac, Option-P types a
- * letter and has to be translated.
+ * Handles the keys of the command preview, and returns true if xterm should get the key. Any key closes a preview;
+ * Escape does only that. On a Mac, Option-P types a letter and has to be translated.
  */
 function keepForPreview(event: KeyboardEvent, host: string): boolean {
   if (event.type !== 'keydown' || ['Alt', 'Control', 'Meta', 'Shift'].includes(event.key)) return true;
@@ -163,7 +161,7 @@ function watchHover(terminal: Terminal, element: HTMLElement): (named: ObjectRef
   let told: ObjectRef | null = null;
   const tell = () => {
     const ref = named ?? (row < 0 ? null : refInRow(terminal, row));
-    // Mouse events follow pointer events, so the picture may already have set a hover of its own.
+    // Mouse events follow pointer events, so the view may already have set a hover of its own.
     const { hover, setHover } = useCluster.getState();
     if (ref !== null || hover === told) setHover(ref);
     told = ref;

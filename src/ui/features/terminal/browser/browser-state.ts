@@ -1,4 +1,4 @@
-/** The state of the Browser tab: address, history, cookies, the current page and its open connection. Every page comes from a real request. */
+/** The store of the simulated Browser tab: address, history, cookies, the page and its connection for live updates. */
 
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
@@ -21,7 +21,7 @@ export interface ShownPage {
   number: number;
   url: HttpUrl;
   result: CallResult;
-  /** No later than its request was sent. */
+  /** A virtual time at or before the one at which the request was sent. */
   sentAt: Micros;
 }
 
@@ -49,7 +49,7 @@ const TIMEOUT_MS = 60_000;
 const MAX_REDIRECTS = 10;
 /** After a held connection is lost, the page tries again after this much real time. */
 const RECONNECT_MS = 1000;
-/** Every attempt is a recorded input, so a page whose server stays away slows down after this many. */
+/** Every attempt is recorded in the session, so the page retries more slowly after this many failures. */
 const QUICK_RECONNECTS = 120;
 const SLOW_RECONNECT_MS = 30_000;
 
@@ -128,6 +128,7 @@ onNewSession(() => {
   set({ address: '', ...nothing });
 });
 
+/** Opens the URL that another part of the page has asked for, such as a link in the terminal. */
 function takeAskedPage(): void {
   const { url } = useAskedPage.getState();
   if (url === null) return;
@@ -148,7 +149,7 @@ async function load(url: HttpUrl, sent: Sent, history: Pick<BrowserState, 'back'
     const request = sendKept(callTo(at, saying));
     open = request;
     const result = await request.result.catch((error: Error) => error);
-    // Another request has taken its place, or it was stopped.
+    // Another request has replaced this one, or it was stopped.
     if (open !== request) return;
     if (result instanceof Error || result === null) {
       open = null;
@@ -224,7 +225,7 @@ function holdLive(url: HttpUrl, change: (live: Partial<Live>) => void): () => vo
     timer = setTimeout(connect, ++failures > QUICK_RECONNECTS ? SLOW_RECONNECT_MS : RECONNECT_MS);
   };
   const connect = (): void => {
-    // A new connection would end the story.
+    // A new connection would interrupt the request that the user is following.
     if (isFollowing(useCluster.getState())) return lost();
     request = openRequest(callTo(url, null), { pushed: take, closed: lost });
     request.result.then(

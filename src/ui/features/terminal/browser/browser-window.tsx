@@ -1,8 +1,9 @@
-/** The Browser tab: an address bar, the page that a container returned, which container that was, and the load generator. */
+/** The simulated Browser tab: an address bar, the page, the container that served it, and the load generator. */
 
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { ArrowLeft, ArrowRight, RotateCw } from 'lucide-react';
+import type { JSX } from 'react';
 import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import { routeOf } from '../../../../diagnosis/requests/route.ts';
 import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
@@ -85,17 +86,14 @@ function Content() {
   // The key resets the scroll position for each page.
   return (
     <div key={page?.number} className="min-h-0 flex-1 overflow-y-auto px-5 py-3 phone:px-[14px]">
-      {problem !== '' ? (
-        <p role="alert">{problem}</p>
-      ) : !page ? (
-        <PublishedLinks />
-      ) : page.result.ok ? (
-        <PageView page={page} />
-      ) : (
-        <Failure page={page} result={page.result} />
-      )}
+      {problem !== '' ? <p role="alert">{problem}</p> : pageContent(page)}
     </div>
   );
+}
+
+function pageContent(page: ShownPage | null): JSX.Element {
+  if (!page) return <PublishedLinks />;
+  return page.result.ok ? <PageView page={page} /> : <Failure page={page} result={page.result} />;
 }
 
 /** The start page lists the published ports. */
@@ -197,7 +195,7 @@ function realReason(snapshot: Snapshot | null, id: number): string {
   return route.drop ? dropText(snapshot, route, route.drop.hop) : '';
 }
 
-/** Shows the response status, which container answered and how long it took, with buttons to follow the request and to leave its connection. */
+/** Shows the status, the container that answered and the latency, with buttons to follow the request or reconnect. */
 function StatusLine() {
   const loading = useBrowser((state) => state.loading);
   const page = useBrowser((state) => state.page);
@@ -208,6 +206,7 @@ function StatusLine() {
     ({ snapshot }) => snapshot?.network?.flows.some(({ id, state }) => id === flow && state === 'held') ?? false,
   );
   const address = loading ? `${loading.host}:${loading.port}` : '';
+  const waitingText = isPaused ? t`Waiting for ${address}. Time is paused.` : t`Waiting for ${address}…`;
   const canFollow = useCanFollow();
   return (
     <p
@@ -215,15 +214,7 @@ function StatusLine() {
       aria-label={t`Response`}
       className="flex min-h-7 flex-none flex-wrap items-center gap-x-3 border-t border-line px-5 py-0.5 text-small text-t2 phone:px-[14px]"
     >
-      {loading ? (
-        isPaused ? (
-          t`Waiting for ${address}. Time is paused.`
-        ) : (
-          t`Waiting for ${address}…`
-        )
-      ) : (
-        <span>{isKept ? `${status} · ${t`connection open`}` : status}</span>
-      )}
+      {loading ? waitingText : <span>{isKept ? `${status} · ${t`connection open`}` : status}</span>}
       {!loading && page && flow > 0 && canFollow && (
         <Button size="small" onClick={() => void followRequest(requestOf(page))}>
           {t`Follow the request`}

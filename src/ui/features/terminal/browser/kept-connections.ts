@@ -1,6 +1,6 @@
 /**
- * The Browser's connections. As a real browser does, it keeps one for its next request to the same host and port, which
- * therefore reaches the same task. Simplified: it keeps one for each, where a real browser may open six.
+ * HTTP keep-alive for the simulated Browser. The next request to the same host and port reuses the connection, and so
+ * reaches the same task. Simplified: it keeps one connection for each, where a real browser may open six.
  */
 
 import { staysOpen } from '../../../../lib/clients/keep-alive.ts';
@@ -45,7 +45,7 @@ export function sendKept(call: ConnectCall): PageRequest {
   return { result: answer(), close };
 }
 
-/** A browser repeats a request whose old connection turns out to have ended. A rewind ends it without any flow. */
+/** Returns true if a reused connection has ended, so the request is repeated. After a rewind, the result is null. */
 const isCutOff = (result: CallResult | null): boolean =>
   result === null || (!result.ok && result.reason === 'connection reset' && result.flow > 0);
 
@@ -54,7 +54,7 @@ export function closeKept(target: Target): void {
   idle.delete(keyOf(target));
 }
 
-/** The connections have ended with their cluster. */
+/** Drops all connections without closing them, because their cluster has been replaced. */
 export function forgetKept(): void {
   idle.clear();
 }

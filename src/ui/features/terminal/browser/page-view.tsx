@@ -38,7 +38,7 @@ const tagClasses: Readonly<Record<string, string>> = {
   small: 'text-small text-t2',
   label: 'mr-3 my-1 inline-flex items-center gap-1.5',
   section: 'my-1.5',
-  // Sections stand in columns, so that a short window shows them all.
+  // Sections are laid out in columns, so that a short window shows them all.
   main: 'flex flex-wrap gap-x-8 [&>p]:w-full [&>section]:max-w-110 [&>section]:min-w-40 [&>section]:flex-1 [&_h2]:mt-0',
   div: '',
   span: '',

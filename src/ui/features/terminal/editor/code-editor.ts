@@ -95,10 +95,7 @@ export async function createCodeEditor(
   };
 }
 
-/**
- * The list of problems, the search and the prompts take their room from the text, and must not cover the line that is
- * being edited. Returns a function that stops it.
- */
+/** Keeps the cursor visible when the problem list or a prompt shrinks the editor. Returns a function that stops it. */
 function keepCursorInSight(view: EditorView): () => void {
   const observer = new ResizeObserver(() =>
     view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head) }),
@@ -194,7 +191,7 @@ const markedLine = StateField.define({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-// --- keys -------------------------------------------------------------------------------------------------------------------------
+// --- keys ---
 
 const does = (act: () => void) => () => {
   act();
@@ -248,7 +245,7 @@ function nanoKeys(actions: EditorActions): KeyBinding[] {
   ];
 }
 
-// --- what is known of the text --------------------------------------------------------------------------------------------------
+// --- diagnostics and completion ---
 
 function diagnostics(document: EditorDocument, actions: EditorActions): Extension {
   const check = async (view: EditorView): Promise<Diagnostic[]> => {

@@ -217,7 +217,7 @@ function Problems({ problems, onChoose }: { problems: readonly EditorProblem[]; 
       className={`max-h-[30%] flex-none low:max-h-[22%] overflow-y-auto bg-card text-small ${problems.length > 0 ? 'border-t border-line' : ''}`}
     >
       {problems.map(({ line, severity, message }, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: they are drawn anew as a whole.
+        // biome-ignore lint/suspicious/noArrayIndexKey: the list is always replaced as a whole.
         <li key={index}>
           <button
             type="button"

@@ -17,7 +17,7 @@ export interface EditedText {
   toString(): string;
 }
 
-/** The unsaved text of an editor that the user did not close. */
+/** The unsaved text of an editor that ended without the user closing it, for example when its host went down. */
 export interface RescuedText extends Pick<EditorDocument, 'program' | 'host' | 'name' | 'text'> {
   /** Unique on this page, whereas each cluster numbers its documents anew. */
   key: number;
@@ -39,7 +39,7 @@ let lastRescued = 0;
 /** The editor state of each document, by id. */
 const savedStates = new Map<number, unknown>();
 
-/** Starts to listen; called once. */
+/** Subscribes to the worker's editor messages. Call it once. */
 export function startEditors(): void {
   onMessage('editor-gone', ({ editor }) => rescueAndForget(editor));
   onMessage('editor-open', (message) => {
@@ -111,7 +111,7 @@ export function closeEditor(editor: number, exit: number): void {
   send({ type: 'editor-close', editor, exit });
 }
 
-/** `text` is null once it has been saved. */
+/** Records a document's unsaved text, or clears it if `text` is null. */
 export function setUnsaved(editor: number, text: EditedText | null): void {
   const modified = new Map(useEditors.getState().modified);
   if (text) modified.set(editor, text);

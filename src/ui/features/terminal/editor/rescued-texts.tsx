@@ -1,4 +1,4 @@
-/** Offers the unsaved text of each editor that ended without asking, until the user discards it. */
+/** Shows a notice for each editor that ended with unsaved text, so that the user can recover or discard it. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
@@ -26,7 +26,7 @@ function Notice({ rescued }: { rescued: RescuedText }): JSX.Element {
   const hasShells = useCapability('shells');
   const target = useTerminalHost();
   const fileName = name.slice(name.lastIndexOf('/') + 1) || program;
-  // As in nano after a hangup, the suffix spares the file itself.
+  // As in nano after a hangup, the suffix keeps the original file from being overwritten.
   const copyName = `${fileName}.save`;
   const writeTo = (to: string): void => {
     showTerminal();

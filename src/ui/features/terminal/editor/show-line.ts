@@ -16,7 +16,7 @@ const useLineRequest = create<{ wanted: FilePlace | null; notice: string }>()(()
   notice: '',
 }));
 
-/** The name is as it was typed, so it is relative or begins with the home folder. */
+/** Compares only the end, because a document's name is as it was typed: relative, or below the home folder. */
 const showsFile = ({ name }: EditorDocument, file: string): boolean => `/${name}`.endsWith(`/${file}`);
 
 /** Serves the waiting request and later ones for a document's pane. Returns a function that stops it. */
