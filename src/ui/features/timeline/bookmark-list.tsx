@@ -1,4 +1,4 @@
-/** The bookmarks of all branches: add one, go to it, rename it or delete it. */
+/** The bookmarks in the History panel, of all branches. The user can add, visit, rename and delete them. */
 
 import { t } from '@lingui/core/macro';
 import { Bookmark } from 'lucide-react';
@@ -14,22 +14,19 @@ import {
 } from '../../actions/bookmarks.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
 import { reportedEndOf } from './track-axis.ts';
+
+/** Returns the newest time of a branch, or -1 if the branch no longer exists. */
+function endOfBranch(state: ClusterState, branch: number): number {
+  return branch === state.branch ? reportedEndOf(state) : (state.branches.find(({ id }) => id === branch)?.end ?? -1);
+}
 
 export function BookmarkList(): JSX.Element {
   const sessionNumber = useCluster((state) => state.sessionNumber);
   const current = useCluster((state) => state.branch);
   const list = useBookmarks((state) => bookmarksOf(state, sessionNumber));
-  const isUndone = useCluster(
-    useShallow((state) =>
-      list.map(
-        ({ at, branch }) =>
-          at >
-          (branch === current ? reportedEndOf(state) : (state.branches.find(({ id }) => id === branch)?.end ?? -1)),
-      ),
-    ),
-  );
+  const isUndone = useCluster(useShallow((state) => list.map(({ at, branch }) => at > endOfBranch(state, branch))));
   const [added, setAdded] = useState(0);
   return (
     <>

@@ -1,4 +1,4 @@
-/** The cluster's branches, once there are several. Each of the others can be shown or compared. */
+/** Lists the branches in the History panel, to show or compare. A branch begins when the user acts in the past. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { showBranch } from '../../actions/time-control.ts';

@@ -1,4 +1,4 @@
-/** The labels above the track: actions by name, and steps with their true durations. */
+/** The labels above the time bar's track, one per chapter (`chapters.ts`): action names, and steps with durations. */
 
 import { t } from '@lingui/core/macro';
 import { type CSSProperties, type JSX, memo } from 'react';
@@ -50,7 +50,7 @@ export default memo(function ChapterList({ chapters, current }: Props): JSX.Elem
           return <ChapterItem key={key} {...item} look="stuck" labels={[t`Stuck at: ${step}`, t`Stuck`]} />;
         }
         if (!story || width < MIN_SHARE) return null;
-        // After an election, one chapter has both the wait and its end, which it must not claim early.
+        // After an election, the `down` chapter begins with the wait for heartbeats, and is named so until that ends.
         const step =
           item.isCurrent && isCounting && story.step === 'down'
             ? 'heartbeats'

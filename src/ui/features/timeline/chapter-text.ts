@@ -1,4 +1,4 @@
-/** The label and the duration of a chapter. */
+/** The texts of the steps on the time bar and in the History panel: labels in several lengths, and durations. */
 import { t } from '@lingui/core/macro';
 import { spanText } from '../../../diagnosis/words/span-text.ts';
 import type { ChapterStep } from '../../../protocol/beat.ts';
@@ -7,10 +7,10 @@ import type { Micros } from '../../../protocol/events.ts';
 type Labels = [whole: string, ...short: string[]];
 
 const MOST_NAMES = 3;
-/** These steps happen on the nodes that are left, so the names of those that have failed would mislead. */
+/** These steps happen on the surviving nodes, so naming the failed ones would mislead. */
 const ELSEWHERE: readonly ChapterStep[] = ['timers', 'election', 'takeover'];
 
-/** Returns the label, and short forms for a narrow chapter. A step of a joint story has the `names` of its nodes, services or tasks. */
+/** Returns a step's label and its short forms. `names` are its subjects, if several changes overlap. */
 export function stepLabels(step: ChapterStep, nodes: readonly string[], names: readonly string[] = []): Labels {
   if (names.length === 0 || ELSEWHERE.includes(step)) return plainLabels(step, nodes);
   const [whole, ...short] = plainLabels(step, []);
@@ -84,7 +84,7 @@ function plainLabels(step: ChapterStep, nodes: readonly string[]): Labels {
   return labels[step];
 }
 
-/** In whole units: `5 ms`, `13 s`. */
+/** Formats a duration in whole units: `5 ms`, `13 s`. */
 export function durationText(span: Micros): string {
   const [ms, seconds] = [Math.round(span / 1000), Math.round(span / 1e6)];
   if (ms === 0 || seconds >= 100) return spanText(span);

@@ -1,6 +1,7 @@
 /**
- * Divides the track among a branch's actions. A chapter's width follows from what happens in it and not from its duration,
- * so it does not change while time passes.
+ * Lays out the time bar's track as chapters: one per user action, with the current action expanded into the steps of
+ * its story. A story is a narrated change, such as a failover; overlapping ones form a joint story; a beat is the span
+ * of one caption. Widths follow from content, not duration, so they stay put while time passes.
  */
 import type { Beat, BeatStory, ChapterStep } from '../../../protocol/beat.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
@@ -10,8 +11,8 @@ import type { ActionEntry } from './use-actions.ts';
 
 export interface Chapter {
   /**
-   * A `step` of the open story, or one that is `coming`; an `action` up to those steps; the `earlier` or `later` actions,
-   * which have no room; or the `gap` after a step. A gap is not always a time of rest.
+   * `step`: a step of the expanded story. `coming`: an expected step. `action`: an action, up to its steps. `earlier`
+   * and `later`: the actions that do not fit. `gap`: the time after a step, which need not be idle.
    */
   kind: 'step' | 'coming' | 'action' | 'earlier' | 'later' | 'gap';
   /** The actions that it stands for. */
@@ -25,15 +26,15 @@ export interface Chapter {
   from: Micros;
   /** Null until it has ended. */
   until: Micros | null;
-  /** As shares of the track. */
+  /** As fractions of the track's width. */
   left: number;
   width: number;
 }
 
 export interface ChapterFocus {
-  /** The index of the entry that is opened. */
+  /** The index of the entry that is expanded. */
   current: number;
-  /** The trigger of the story whose steps are shown. */
+  /** The event that began the open story, which is the one whose steps are shown. */
   open: EventId | null;
   /** The open story cannot go on, which the gap after it has to say. */
   isStuck: boolean;
@@ -41,11 +42,11 @@ export interface ChapterFocus {
   isOver: boolean;
   /** See `lastGapGrowth`. */
   growth: number;
-  /** In pixels. */
+  /** The track's width in pixels. */
   width: number;
 }
 
-/** A step that is not listed weighs 1. */
+/** The relative width of each step. The default is 1. */
 const STEP_WEIGHTS: Partial<Record<ChapterStep, number>> = {
   'leader-fails': 0.95,
   timers: 1.12,
@@ -76,7 +77,7 @@ export function storyAt(beats: readonly Beat[], { from, until }: ActionEntry, no
 
 const doublings = (span: Micros): number => Math.floor(Math.log2(Math.max(1, span / SHORT_GAP)));
 
-/** Counts how often the time since the last story has doubled. Its gap widens in these steps. */
+/** Counts how often the time since the last story has doubled. The last gap widens with each doubling. */
 export function lastGapGrowth(beats: readonly Beat[], end: Micros): number {
   const index = beats.findLastIndex(({ story }) => story);
   return index < 0 ? 0 : doublings(end - (beats[index + 1]?.at ?? end));
@@ -87,7 +88,7 @@ export const chapterAt = (chapters: readonly Chapter[], at: Micros): Chapter =>
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-/** Names get the width of their text, and the steps share the rest. Without actions and stories, the track is one gap. */
+/** Action names get the width of their text, and the steps share the rest. An empty history is a single gap. */
 export function chaptersOf(
   entries: readonly ActionEntry[],
   beats: readonly Beat[],
@@ -116,13 +117,14 @@ export function chaptersOf(
       return (textWidth(leastLabelOf(chapter, chapter.story, open)) + WIDTHS.padding / 2) / WIDTHS.leastStep;
     return focus.isStuck && chapter === open.at(-1) ? GAP_WEIGHTS.most : weightOf(chapter, focus);
   };
-  // A narrow track has room for either the steps or the names.
+  // A narrow track has space for either the steps or the names.
   const isCramped = open.length > 1 && roomBeside(shown(from, to)) < WIDTHS.leastStep * sum(open.map(weigh));
   const prefersNames = entries.length > (width < WIDTHS.leastStory ? 1 : 2);
   if (isCramped && focus.isOver && prefersNames && from === to) open = [named[from]!];
   else if (isCramped || entries.length === 1)
     for (const one of [named[0]!, ...open]) if (one.kind === 'action') one.kind = 'gap';
 
+  // Further actions are named on both sides for as long as the steps keep their space.
   const perStep = Math.max(WIDTHS.step, width / 13);
   const reserved = open.length > 1 ? perStep * sum(open.map(weigh)) : 0;
   let [first, last] = [from, to];
@@ -138,7 +140,7 @@ export function chaptersOf(
   return chapters.map((chapter, index) => ({ ...chapter, left: sum(shares.slice(0, index)), width: shares[index]! }));
 }
 
-/** Returns the first and the last entry to open: all those of a joint story if their steps have room, and otherwise the current one. */
+/** Returns the range of entries to expand: all of a joint story if their steps fit, or else the current one. */
 function openEntries(entries: readonly ActionEntry[], beats: readonly Beat[], focus: ChapterFocus): [number, number] {
   const { current, open, width } = focus;
   const joint = open === null ? undefined : jointsOf(beats).get(open)?.first;
@@ -148,8 +150,8 @@ function openEntries(entries: readonly ActionEntry[], beats: readonly Beat[], fo
 }
 
 /**
- * Returns the label that a step of a joint story gets room for. The steps are many, so it is the shortest one, with a name only where the
- * subject changes. An action's own name serves for the step after it, and several names are left to the tooltip.
+ * Returns the label for which a step of a joint story reserves space: the shortest one, with a name only where the
+ * subject changes. An action's name serves for the step after it, and several names are left to the tooltip.
  */
 function leastLabelOf(chapter: Chapter, story: BeatStory, open: readonly Chapter[]): string {
   const before = open.slice(0, open.indexOf(chapter));
@@ -163,7 +165,7 @@ function emptyChapter(kind: Chapter['kind'], story: BeatStory | null, from: Micr
   return { kind, story, names: [], entries: [], beats: [], from, until: null, left: 0, width: 0 };
 }
 
-/** Its time is to scale. */
+/** Returns one chapter for all these entries, in which time is linear. */
 function spanning(kind: Chapter['kind'], entries: readonly ActionEntry[]): Chapter {
   const [{ from }, { until }] = [entries[0]!, entries.at(-1)!];
   return { ...emptyChapter(kind, null, from), entries, until, beats: [{ ...START, at: from }] };
@@ -179,7 +181,7 @@ function closed(entry: ActionEntry, beats: readonly Beat[]): Chapter {
   return chapter;
 }
 
-/** Returns the entry's name, followed by the steps of one story and of those that earlier actions have begun. */
+/** Returns the action's chapter, then the steps of the open story and of stories that earlier actions have begun. */
 function opened(entry: ActionEntry, beats: readonly Beat[], open: EventId | null): Chapter[] {
   const chapters = [spanning('action', [entry])];
   const joints = jointsOf(beats);
@@ -194,17 +196,18 @@ function opened(entry: ActionEntry, beats: readonly Beat[], open: EventId | null
       chapters.at(-1)!.until = at;
       chapters.push({ ...emptyChapter(story ? 'step' : 'gap', story, at), until: entry.until });
     }
-    chapters.at(-1)!.beats.push({ ...beat, at });
+    const chapter = chapters.at(-1)!;
+    chapter.beats.push({ ...beat, at });
     if (!story) continue;
-    chapters.at(-1)!.duration = next?.lasted;
-    chapters.at(-1)!.names = [...new Set([...chapters.at(-1)!.names, ...namesOf(story, joints)])];
+    chapter.duration = next?.lasted;
+    chapter.names = [...new Set([...chapter.names, ...namesOf(story, joints)])];
   }
   const moving = beats.at(-1)?.story;
   if (entry.until !== null || !moving || !isOpen(moving.trigger)) return chapters;
   return [...chapters, ...comingAfter(moving), emptyChapter('gap', null, NEVER)];
 }
 
-/** A step that several parts of a joint story have ahead of them is one chapter. */
+/** Returns the chapters of the expected steps. A step that several parts of a joint story expect appears once. */
 function comingAfter(story: BeatStory): Chapter[] {
   const parts = story.joint?.parts ?? [{ names: [], coming: story.coming }];
   const steps = parts.toSorted((a, b) => b.coming.length - a.coming.length).flatMap(({ coming }) => coming);

@@ -1,4 +1,4 @@
-/** Draws the requests on the track: only the failed ones, or all of them as a band. */
+/** Draws the clients' requests on the time bar's canvas: only the failed ones, or all of them as a band. */
 import type { Micros } from '../../../protocol/events.ts';
 import type { RequestGroup } from '../../../protocol/request-history.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
@@ -13,6 +13,7 @@ export interface Strip {
   /** The start of the period that is counted. Other requests are faint. */
   since: Micros;
   now: Micros;
+  /** The service whose old and new versions are drawn differently. */
   updated: ServiceView | undefined;
   theme: Theme;
 }
@@ -53,8 +54,8 @@ export function drawFailures(ctx: CanvasRenderingContext2D, strip: Strip): void 
 }
 
 /**
- * Draws answers grey, with dark bars for slow ones and red bars for failures. The answers of an updated service have its hue,
- * and are pale like its tiles if their version is outdated. They dip while the update leaves the service short of tasks.
+ * Draws answers grey, slow ones dark and failures red. The answers of a service being updated have its hue, and are
+ * pale if their version is outdated. They dip while the update leaves the service short of tasks.
  */
 export function drawBand(ctx: CanvasRenderingContext2D, strip: Strip): void {
   const { bars, width, height, now, updated, theme } = strip;
@@ -76,7 +77,7 @@ export function drawBand(ctx: CanvasRenderingContext2D, strip: Strip): void {
     // The width follows the share, or a few failures in every bar would look like a complete outage.
     const end = x + Math.max(3, (bar.width * countOf(worstOf(bar))) / countOf(groups));
     if (main.outcome === 'failed') fill(ctx, palettes[theme].danger, x, end, 0, height);
-    // Where tasks have a CPU cost, Clients plots the waiting time.
+    // Where tasks have a CPU cost (`longest` is set), the Clients card plots the waiting time instead.
     else if (main.outcome === 'slow' && !main.longest) fill(ctx, palettes[theme].t2, x, end, 0, height);
   }
 }

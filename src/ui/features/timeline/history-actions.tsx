@@ -1,4 +1,7 @@
-/** The History's actions. One at a time opens to its steps, together with those of the same joint story, and one step to its events. */
+/**
+ * The list of actions in the History panel. An action expands to its steps, and a step to its events. Actions whose
+ * effects overlap (the same `joint`) expand together.
+ */
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { Fragment, type JSX, type ReactNode } from 'react';
@@ -14,12 +17,12 @@ import { type ActionChapter, type ActionEntry, useActions } from './use-actions.
 
 const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
 
-/** Scrolls only the list: `reveal` would also move a page that embeds this one, without the user's doing. */
+/** Scrolls only the list. `scrollIntoView` would also move a page that embeds this one, unasked. */
 function follow(element: HTMLElement | null): void {
   element?.closest('section')?.scrollTo({ top: element.offsetTop });
 }
 
-/** The actions whose names have this text. */
+/** Lists the actions whose names contain `text`. */
 export function FoundActions({ text }: { text: string }): JSX.Element {
   const found = useActions().filter(
     ({ kind, name }) => kind === 'action' && name.toLowerCase().includes(text.toLowerCase()),

@@ -1,4 +1,4 @@
-/** Picks the few events that label a track without chapters, and places them so that they do not overlap. */
+/** Picks the few events that label the time bar when it has no actions to show, and places them without overlap. */
 
 import { plural, t } from '@lingui/core/macro';
 import { mainChanges } from '../../../diagnosis/words/main-changes.ts';
@@ -16,7 +16,7 @@ export interface Milestone {
 }
 
 export interface PlacedMilestone extends Milestone {
-  /** The side of its mark that has room for the label; null if neither has. */
+  /** The side of its mark that has space for the label; null if neither has. */
   side: 'left' | 'right' | null;
 }
 
@@ -97,7 +97,7 @@ const DOT_WIDTH = 12;
 const CHARACTER_WIDTH = 7;
 const MOST_LABELS = 5;
 
-/** Places milestones within `width` pixels. Where room is short, the newest win. */
+/** Places milestones within `width` pixels. Where space is short, the newest win. */
 export function placeMilestones(
   milestones: readonly Milestone[],
   xOf: (milestone: Milestone) => number,

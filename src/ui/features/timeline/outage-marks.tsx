@@ -1,4 +1,4 @@
-/** The outages, which tint the track: those of the whole swarm fully, and the others along its lower edge. */
+/** Tints the time bar's track during outages: fully for those of the whole swarm, else along its lower edge. */
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
@@ -17,7 +17,7 @@ function tintOf(kind: OutageKind): string {
 
 interface Props {
   spans: readonly OutageSpan[];
-  /** Gives the marks their first places. The track moves them afterwards. */
+  /** Gives the marks their initial positions. `followTime` in `track.tsx` moves them afterwards. */
   map: TrackMap;
 }
 

@@ -1,4 +1,4 @@
-/** Words for the spans that the time bar marks. */
+/** Describes the outages that the time bar marks, for tooltips and screen readers. */
 import { t } from '@lingui/core/macro';
 import type { OutageSpan } from '../../../protocol/outage-span.ts';
 import { timeText } from '../../narration/time-text.ts';
@@ -43,7 +43,7 @@ function kindText({ kind, names: first, more: count }: OutageSpan): string {
 
 const MOST_LINES = 6;
 
-/** A mark hides the longer ones below it, so its hint also names all that overlap it. */
+/** Returns a mark's tooltip. It also lists the overlapping outages, because the mark hides them. */
 export function outageLines(span: OutageSpan, all: readonly OutageSpan[]): string[] {
   const endOf = ({ to }: OutageSpan): number => to ?? Number.POSITIVE_INFINITY;
   const others = all.filter((other) => other !== span && other.from < endOf(span) && span.from < endOf(other));

@@ -1,21 +1,21 @@
-/** The line of the track, cut into one rounded segment for each chapter. `track.css` has the order of its layers. */
+/** The line of the time bar's track, with a rounded segment per chapter. `track.css` has the order of its layers. */
 import type { JSX, ReactNode } from 'react';
 import './track.css';
 
-/** A part of the track, in shares of its width. */
+/** A part of the track, in fractions of its width. */
 export interface Span {
   left: number;
   width: number;
 }
 
-/** A smaller share of the track is less than the space between two segments. */
+/** A segment below this fraction of the track is narrower than the gap between two, and is not drawn. */
 export const MIN_SHARE = 0.003;
 
 interface Props {
   segments: readonly Span[];
   /** The blue segment, if the children do not draw it. */
   current: Span | undefined;
-  /** The current segment is a story's step, and stays blue during an outage. */
+  /** The current segment is a narrated step, and stays blue during an outage. */
   isStep: boolean;
   /** Further layers. One of them is the `track-future`, which begins at the playhead. */
   children: ReactNode;

@@ -1,4 +1,4 @@
-/** Arranges the history of requests as bars on the scrubber's axis, and describes them. */
+/** Groups the clients' requests into bars on the time bar's track, hit-tests the bars, and describes them. */
 
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
@@ -10,9 +10,11 @@ import type { TrackMap } from './track-map.ts';
 /** In pixels. Intervals are joined until a bar and its gap are this wide. */
 const LEAST_PITCH = 5;
 const WIDEST_BAR = 14;
-/** A click this many pixels beside a bar still means it. */
+/** A click this many pixels beside a bar still hits it. */
 const REACH = 12;
+/** Requests that are at most this far apart leave no gap between their bars. */
 const STEADY_WITHIN: Micros = 1_000_000;
+/** Failures that are at most this far apart, in microseconds and in pixels, are drawn as one span. */
 const SAME_SPAN = { pause: 5_000_000, pixels: 48 } as const;
 
 const SEVERITY: Readonly<Record<RequestOutcome, number>> = { answered: 0, slow: 1, failed: 2 };
@@ -20,7 +22,7 @@ const SEVERITY: Readonly<Record<RequestOutcome, number>> = { answered: 0, slow: 
 export interface RequestBar {
   x: number;
   width: number;
-  /** The bar's intervals, which its answers fill. */
+  /** The edges of the time that the bar covers. Answered requests fill all of it. */
   left: number;
   right: number;
   groups: RequestGroup[];
@@ -40,7 +42,7 @@ export function requestBars(history: RequestHistory, map: TrackMap, width: numbe
       // A short step gets much of the axis but no request, and a gap there would look like an outage.
       if (cells.length > 0 && sentAt - until <= STEADY_WITHIN) cells.at(-1)!.right = left;
       until = cell.until;
-      // A beat can be narrower than a bar. Its requests then join the bar before.
+      // A segment of the track can be narrower than a bar. Its requests then join the bar before.
       if (cell.right >= left) cells.push({ left, right: Math.max(cell.right, left + LEAST_PITCH), groups: [] });
     }
     cells.at(-1)!.groups.push(group);
@@ -54,7 +56,7 @@ export function requestBars(history: RequestHistory, map: TrackMap, width: numbe
   });
 }
 
-/** Returns the joined intervals around a moment, as far as they lie within its beat. */
+/** Returns the joined intervals around a time, clipped to its segment of the track. */
 function cellAt(
   at: Micros,
   shortest: Micros,
@@ -69,7 +71,7 @@ function cellAt(
   return { left: map.shareOf(Math.max(from, segment.from)) * width, right: map.shareOf(until) * width, until };
 }
 
-/** Returns the bar that a pointer means. One failure among many answers is a narrow target, so it attracts the pointer. */
+/** Returns the bar under the pointer. A nearby failed or slow one wins, because it is a narrow target. */
 export function barAt(bars: readonly RequestBar[], x: number): RequestBar | undefined {
   const distance = (bar: RequestBar): number => Math.abs(bar.x + bar.width / 2 - x);
   const near = bars.filter((bar) => distance(bar) <= REACH).sort((a, b) => distance(a) - distance(b));
@@ -109,7 +111,7 @@ export const isTroubled = ({ main }: RequestBar): boolean => main.outcome !== 'a
 export const countOf = (groups: readonly RequestGroup[], matches = (_: RequestGroup): boolean => true): number =>
   groups.reduce((sum, group) => sum + (matches(group) ? group.count : 0), 0);
 
-/** Returns the service whose versions are told apart: the one that last responded with an outdated image, or short of tasks. */
+/** Returns the service being updated: the one that last responded with an outdated image, or while short of tasks. */
 export function updatedService({ groups }: RequestHistory, services: readonly ServiceView[]): ServiceView | undefined {
   const byId = new Map(services.map((service) => [service.id, service]));
   const last = groups.findLast(

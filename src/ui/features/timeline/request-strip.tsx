@@ -1,4 +1,4 @@
-/** The clients' requests over time, on the scrubber's axis. It is a canvas, so a request costs no render and no layout. */
+/** Shows the clients' requests on the time bar's track. It is a canvas, so a request costs no render and no layout. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type Ref, useEffect, useImperativeHandle, useRef } from 'react';
@@ -16,7 +16,7 @@ import { barAt, barText, failureAt, isTroubled, type RequestBar, requestBars, up
 import { endOf, shownOf } from './track-axis.ts';
 import { TrackMap } from './track-map.ts';
 
-/** While time plays, the strip is drawn this rarely. In between, a linear one is squeezed, down to this scale, to stay on the axis. */
+/** While time plays, redraws are this far apart. In between, a linear strip is scaled down, to `belowScale` at most. */
 const REDRAW = { afterMs: 400, withoutNewsMs: 700, belowScale: 0.9 } as const;
 
 /** The canvas's height in pixels, which is that of the band in `track.css`. */

@@ -1,4 +1,4 @@
-/** The track while a request is followed: each of its steps is a chapter, and the playhead moves on the story's clock. */
+/** The time bar's track while a request is followed. It shows the request's steps, on the clock of their animation. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type PointerEvent, useLayoutEffect, useRef } from 'react';
 import { lengthMs, stepIndexAt, stopOf } from '../../../protocol/request-story.ts';

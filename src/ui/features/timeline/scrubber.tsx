@@ -18,7 +18,7 @@ import { Clock, Transport } from './transport.tsx';
 import { RedoButton, UndoButton } from './undo-buttons.tsx';
 import { WayBack } from './way-back.tsx';
 
-/** Below these widths in pixels, the bar leaves to the track first the room of its words, and then that of its steps. */
+/** Below these widths in pixels, the bar drops its text labels, and then its step buttons, to widen the track. */
 const LEAST_WIDTH = { words: 800, steps: 560 } as const;
 
 export function TimeBar({ phone = false }: { phone?: boolean }): JSX.Element {
@@ -34,15 +34,15 @@ export function TimeBar({ phone = false }: { phone?: boolean }): JSX.Element {
 interface ScrubberProps {
   phone?: boolean;
   hasUndo?: boolean;
-  /** They are placed last. */
+  /** Further buttons, at the right end. */
   children?: ReactNode;
 }
 
-/** It is one row, as high as its track. Nothing beside the track takes its width from a label that changes. */
+/** The row of controls. None is sized by a label that changes, so that the track keeps its width. */
 export function Scrubber({ phone = false, hasUndo = false, children }: ScrubberProps): JSX.Element {
   const hasVirtualTime = useCapability('virtualTime');
   const showsPast = useCluster(isPast);
-  // A phone's clock says that the engine is loading, and needs the speed's room for that.
+  // A phone's clock says that the engine is loading, and needs the speed menu's space for that.
   const isLoading = useCluster(({ isRecorded }) => isRecorded && phone);
   const [bar, { width }] = useElementSize<HTMLDivElement>('border');
   const lacks = (least: number): boolean => phone || (width > 0 && width < least);
@@ -81,7 +81,7 @@ export function Scrubber({ phone = false, hasUndo = false, children }: ScrubberP
   );
 }
 
-/** It keeps its room at the newest moment. */
+/** The button is invisible at the newest time, but keeps its space. */
 function BackToNow(): ReactNode {
   const follows = useCluster(isFollowing);
   const hasVirtualTime = useCapability('virtualTime');

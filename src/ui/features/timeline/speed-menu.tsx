@@ -1,4 +1,4 @@
-/** Chooses how virtual time runs: its speed, Auto speed and Step by step. The button says when Auto speed overrides the speed. */
+/** The time bar's speed menu, with Auto speed and Step by step. Its button says when Auto speed overrides the speed. */
 import { t } from '@lingui/core/macro';
 import { FastForward, SkipBack, SkipForward, Snail } from 'lucide-react';
 import type { JSX } from 'react';
@@ -29,7 +29,7 @@ function stepItems(disabled: boolean): MenuItem[] {
 interface Props {
   /** Icons replace the words. */
   isTight: boolean;
-  /** The bar has no room for Step back and Step forward. */
+  /** The menu includes Step back and Step forward, because the bar has no space for them. */
   hasSteps: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The chapters alone, for an embedded page without a time bar. They are shown as long as the caption tells a story. */
+/** Shows only the steps of the change being narrated (a story), for an embedded page that has no time bar. */
 import type { JSX } from 'react';
 import { useGuide } from '../../state/guide.ts';
 import { useShownStory } from '../../state/stories.ts';

@@ -1,4 +1,4 @@
-/** The moment that the track shows, and the newest one. */
+/** The times that the time bar's track is drawn from (the playhead and the end), and constants that its parts share. */
 import type { Micros } from '../../../protocol/events.ts';
 import type { ClusterState } from '../../state/cluster-store.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
@@ -6,12 +6,12 @@ import { virtualNow } from '../../state/virtual-now.ts';
 export const shownOf = ({ snapshot, time }: ClusterState): Micros =>
   time.playing ? virtualNow() : (snapshot?.now ?? 0);
 export const endOf = (state: ClusterState): Micros => Math.max(1, state.time.newest ?? shownOf(state));
-/** Stands still between two snapshots, as a render requires. */
+/** Like `newestTime`, but constant between two snapshots, as a React render requires. */
 export const reportedEndOf = ({ time, snapshot }: ClusterState): Micros =>
   Math.max(1, time.newest ?? snapshot?.now ?? 0);
 
 /** A pointer that moves less than this many pixels has clicked, not dragged. */
 export const CLICK_SLACK = 4;
 
-/** The type of the labels in `track.css`, and the pixels that stay free after each. */
+/** The font of the labels in `track.css`, and the pixels that stay free after each. */
 export const LABEL = { size: 13, regular: 400, bold: 700, gap: 8 } as const;

@@ -1,12 +1,12 @@
 /**
- * The one map between virtual time and the track, for the playhead, milestones, outages and requests. It is monotone, and
- * linear within each beat. Positions are shares of the track's width.
+ * Converts between virtual time and positions on the time bar's track, which are fractions (shares) of its width. The
+ * map is monotone, and linear within each beat (the span of one caption). See `chapters.ts` for the other terms.
  */
 import type { Beat, ChapterStep } from '../../../protocol/beat.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { type Chapter, chapterAt } from './chapters.ts';
 
-/** The time and the place of one beat. */
+/** The time span and the position of one beat. */
 export interface Segment {
   from: Micros;
   until: Micros;
@@ -14,9 +14,9 @@ export interface Segment {
   width: number;
 }
 
-/** Within a chapter, the time of a whole caption weighs 1. `gap` is for all the time between two stories. */
+/** The relative widths of beats: a caption of usual length weighs 1, and all the time between two stories `gap`. */
 const WEIGHTS = { least: 0.05, highlight: 1.6, gap: 8 } as const;
-/** The highlights that a step in progress leaves room for. */
+/** How many groups of highlighted messages a step in progress leaves space for. */
 const EXPECTED_HIGHLIGHTS: Partial<Record<ChapterStep, number>> = {
   election: 2,
   takeover: 3,
@@ -30,7 +30,7 @@ const EXPECTED_HIGHLIGHTS: Partial<Record<ChapterStep, number>> = {
   'update-starts': 1,
   slots: 12,
 };
-/** For a caption that has no pace of its own. */
+/** The expected duration of a caption that does not state one. */
 const USUAL_SPAN: Micros = 3_000_000;
 /** After a story, the playhead takes this long to reach the end of the track. */
 const RUN_OUT: Micros = 4_000_000;
@@ -40,7 +40,7 @@ export class TrackMap {
   readonly #end: Micros;
   readonly #segments = new Map<Chapter, Segment[]>();
 
-  /** `end` is the newest moment. */
+  /** `end` is the newest time. */
   constructor(chapters: readonly Chapter[], end: Micros) {
     this.#chapters = chapters;
     this.#end = end;
@@ -52,7 +52,7 @@ export class TrackMap {
     return until > from ? left + (width * (at - from)) / (until - from) : left;
   }
 
-  /** A place that time has not reached gives the newest moment. */
+  /** Returns the time at a position, or the newest time if the position lies beyond it. */
   timeAt(share: number): Micros {
     if (share <= 0) return 0;
     if (share >= this.shareOf(this.#end)) return this.#end;

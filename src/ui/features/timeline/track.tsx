@@ -1,4 +1,4 @@
-/** The scrubber's track: the whole session from its start to the newest moment, with chapters, milestones and a draggable playhead. */
+/** The time bar's track: the whole session with its chapters (`chapters.ts`), milestones and a draggable playhead. */
 
 import { t } from '@lingui/core/macro';
 import {
@@ -38,9 +38,9 @@ const RequestTrack = lazyWithRetry(() => import('./request-track.tsx'));
 const RequestStrip = lazyAfter(Promise.resolve(), () => import('./request-strip.tsx'));
 
 const SECOND: Micros = 1_000_000;
-/** The playhead is moved when it is this far from its place. */
+/** The playhead is redrawn whenever it would have moved by this many pixels. */
 const STEP_PIXELS = 2;
-/** An outage of fewer pixels is hard to hit, so a click on it leads to its start. A longer one is shown where it is clicked. */
+/** An outage of fewer pixels is hard to hit, so a click on it seeks to its start instead of the clicked time. */
 const SHORT_OUTAGE = 24;
 /** A pointer this many pixels above the rail is still on it. */
 const RAIL_SLACK = 3;
@@ -51,7 +51,7 @@ function readMilestones(): Milestone[] {
 }
 
 interface Props {
-  /** Leaves out the chapters. A talk shows the band of requests so. */
+  /** Leaves out the chapters, so that time is to scale. A talk uses this for the band of requests. */
   isLinear?: boolean;
   className: string;
 }
@@ -68,7 +68,7 @@ export function Track(props: Props): JSX.Element {
   );
 }
 
-/** Where the pointer has put the handle. The time alone does not say, because an action's name can span none. */
+/** Where the pointer has put the playhead. The time is ambiguous, because an action's chapter can span no time. */
 type Pin = { current: { share: number; at: Micros } | null };
 
 function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
@@ -147,7 +147,7 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
         onPointerUp={onPointerUp}
         onLostPointerCapture={() => {
           drag.current = null;
-          // Folded actions have too few pixels for their steps, so the one that the handle is dropped on opens.
+          // Collapsed actions have too few pixels for their steps, so the one that the playhead is dropped on expands.
           const kind = pin.current && chapterAt(chapters, pin.current.at).kind;
           if (kind === 'earlier' || kind === 'later') pin.current = null;
           setHeld(pin.current !== null);
@@ -208,7 +208,8 @@ function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: nu
     const end = endOf(state);
     const shown = Math.min(end, shownOf(state));
     const ahead = state.time.rate * TICK_MS.most * 1000;
-    const [map, later] = [new TrackMap(chapters, end), new TrackMap(chapters, Math.max(end, shown + ahead))];
+    const map = new TrackMap(chapters, end);
+    const later = new TrackMap(chapters, Math.max(end, shown + ahead));
     const xOf = (at: Micros): number => Math.round(map.shareOf(at) * width);
     const share = pin.current?.at === shown ? pin.current.share : nextAction(chapters, state)?.left;
     const handle = share === undefined ? xOf(shown) : Math.round(share * width);
@@ -232,8 +233,8 @@ function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: nu
 }
 
 /**
- * Arrows move by a second (ten with Shift), Home and End to the ends. Page Up and Page Down move by an outage with Shift,
- * and by a milestone where the clicker does not take them.
+ * Arrows move by a second (ten with Shift), Home and End to the ends. Page Up and Page Down move by an outage with
+ * Shift, and otherwise by a milestone, unless they serve as a presenter's clicker.
  */
 function onKey(event: KeyboardEvent, milestones: readonly Milestone[], outages: readonly OutageSpan[]): void {
   const shown = shownOf(useCluster.getState());
@@ -241,23 +242,15 @@ function onKey(event: KeyboardEvent, milestones: readonly Milestone[], outages: 
   const stops: { at: Micros; target: LookTarget }[] = event.shiftKey
     ? outages.map(({ seenAt: at }) => ({ at, target: { at } })).sort((a, b) => a.at - b.at)
     : milestones.map(({ at, id }) => ({ at, target: { event: id } }));
-  const goTo = (stop: { target: LookTarget } | undefined, otherwise: Micros) =>
-    stop ? lookAt(stop.target) : scrubTo(otherwise);
+  const previous = stops.findLast(({ at }) => at < shown);
+  const next = stops.find(({ at }) => at > shown);
   const moves: Record<string, () => Promise<unknown>> = {
     ArrowLeft: () => scrubTo(shown - stride),
     ArrowDown: () => scrubTo(shown - stride),
     ArrowRight: () => scrubTo(shown + stride),
     ArrowUp: () => scrubTo(shown + stride),
-    PageDown: () =>
-      goTo(
-        stops.findLast(({ at }) => at < shown),
-        0,
-      ),
-    PageUp: () =>
-      goTo(
-        stops.find(({ at }) => at > shown),
-        Number.MAX_SAFE_INTEGER,
-      ),
+    PageDown: () => (previous ? lookAt(previous.target) : scrubTo(0)),
+    PageUp: () => (next ? lookAt(next.target) : scrubTo(Number.MAX_SAFE_INTEGER)),
     Home: () => scrubTo(0),
     End: () => lookAt('now'),
   };

@@ -15,8 +15,8 @@ import { onTick, tickAfter } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 
 /**
- * Play, between the steps back and forward. Those are off during an incident, because their stops would give its fault away.
- * With `foldsSteps`, the speed's menu has them.
+ * Play, between Step back and Step forward. Stepping is off in a troubleshooting exercise, because its stops would give
+ * the fault away. With `foldsSteps`, the speed menu has the step commands instead.
  */
 export function Transport({ foldsSteps }: { foldsSteps: boolean }): JSX.Element {
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
@@ -49,7 +49,7 @@ export function Transport({ foldsSteps }: { foldsSteps: boolean }): JSX.Element 
   );
 }
 
-/** It takes the accent while time stands still. */
+/** The button has the accent colour while time is paused. */
 function PlayButton(): JSX.Element {
   const playing = useCluster((state) => wantedTime(state).playing);
   return (
@@ -72,7 +72,7 @@ interface ClockProps {
   saysLoading?: boolean;
 }
 
-/** The virtual clock. It is updated on every beat, outside React, and shows fractions only while paused or in slow motion. */
+/** The virtual clock. It updates outside React, and shows fractions only while paused or in slow motion. */
 export function Clock({ className = '', mostDecimals = 3, saysLoading = false }: ClockProps) {
   const hasVirtualTime = useCapability('virtualTime');
   const isLoading = useCluster(({ isRecorded }) => isRecorded && saysLoading);

@@ -1,4 +1,7 @@
-/** The history of the branch that is shown, as the time bar and the History panel list it. */
+/**
+ * Lists the user's actions on the current branch for the time bar and the History panel, each with the steps of the
+ * stories (narrated changes) that followed it. A beat is the span of one caption.
+ */
 import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import type { Beat, ChapterStep } from '../../../protocol/beat.ts';
@@ -15,7 +18,7 @@ export interface ActionChapter {
   step: ChapterStep;
   label: string;
   from: Micros;
-  /** The time between two events, or null. `durationText` words it. */
+  /** The step's duration, or null if no two events mark its start and end. */
   duration: Micros | null;
   /** The brief name of an earlier entry whose story it belongs to. */
   continues: string | null;
@@ -26,7 +29,7 @@ export interface ActionEntry {
   key: string;
   /** The first entry is the `setup`. An `unprompted` one happened without an action. */
   kind: 'setup' | 'action' | 'unprompted';
-  /** As Undo names it. The track has the brief name. */
+  /** The name that Undo shows. The track shows `briefName`. */
   name: string;
   briefName: string;
   from: Micros;
@@ -34,10 +37,10 @@ export interface ActionEntry {
   until: Micros | null;
   /** Its events have higher ids, up to and including the next entry's `after`. */
   after: EventId;
-  /** Shows the cluster just before it. */
+  /** The seek target that shows the cluster just before the action. */
   before: LookTarget;
   chapters: ActionChapter[];
-  /** The entries whose stories are joint share this id. */
+  /** Entries whose stories overlap share this id. */
   joint: EventId | null;
 }
 
@@ -57,6 +60,7 @@ export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]
     // While time is paused, several actions share a time.
     entries.push(at === entries.at(-1)!.from ? { ...entry, before: { at, upTo: after } } : entry);
   }
+  // Each step is listed under the last entry that began before it.
   let [own, newest] = [0, 0];
   let chapter: ActionChapter | undefined;
   let names: string[] = [];
@@ -91,7 +95,7 @@ export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]
   return entries.map((one, row) => ({ ...one, key: `${row} ${one.from}`, until: entries[row + 1]?.from ?? null }));
 }
 
-/** Oldest first. While an incident hides its cause, there are no chapters, and only the actions that Undo would name. */
+/** Returns the actions, oldest first. A troubleshooting exercise hides all steps, and the actions Undo cannot reach. */
 export function useActions(): readonly ActionEntry[] {
   const actions = useCluster(({ pastActions }) => pastActions);
   const beats = useCluster(beatsShown);

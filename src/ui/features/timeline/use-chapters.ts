@@ -1,4 +1,4 @@
-/** The chapters of the branch that is shown. They change with the beats and the open story, and not with each moment. */
+/** Hooks for the time bar's chapters (`chapters.ts`). The layout changes only with its inputs, not per frame. */
 import { useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { NO_BEATS } from '../../../protocol/beat.ts';
@@ -15,20 +15,20 @@ export function stuckStepOf({ snapshot }: ClusterState): StoryStep | undefined {
   return story?.phase.is === 'recap' ? story.steps[story.step] : undefined;
 }
 
-/** Returns true if the playhead is where the entry's `before` leads. */
+/** Returns true if the playhead is just before the action, where its `before` target leads. */
 function isJustBefore({ from, after }: ActionEntry, { snapshot, time }: ClusterState): boolean {
   if (!snapshot || time.newest === null) return false;
   return snapshot.now === from - 1 || (snapshot.now === from && snapshot.eventCount <= after);
 }
 
-/** Returns the name of the action that the playhead is just before. Several actions can share a time. */
+/** Returns the chapter of the action that the playhead is just before. Several actions can share a time. */
 export const nextAction = (chapters: readonly Chapter[], state: ClusterState): Chapter | undefined =>
   chapters.find(({ kind, entries }) => kind === 'action' && isJustBefore(entries[0]!, state));
 
 export const useCurrentChapter = (chapters: readonly Chapter[]): Chapter =>
   useCluster((state) => nextAction(chapters, state) ?? chapterAt(chapters, state.snapshot?.now ?? 0));
 
-/** While `isHeld`, as during a drag, they stay as they are. */
+/** While `isHeld` is true, as during a drag, the chapters do not change. */
 export function useChapters(width: number, { isHeld = false, isLinear = false, hasNames = true }): readonly Chapter[] {
   const [all, measure] = [useActions(), useMeasure()];
   const entries = useMemo(() => (hasNames && !isLinear ? all : entriesOf([], NO_BEATS)), [all, hasNames, isLinear]);
@@ -37,12 +37,13 @@ export function useChapters(width: number, { isHeld = false, isLinear = false, h
     const now = state.snapshot?.now ?? 0;
     const next = entries.findIndex((entry) => isJustBefore(entry, state));
     const atPlayhead = next >= 0 ? next : entries.findLastIndex(({ from }) => from <= now);
-    // The setup leaves its room to the first story, so that a drag from the start has the steps ahead of it.
+    // The setup yields its space to the first story, so that a drag from the start has the steps ahead of it.
     const isLeadIn = atPlayhead === 0 && entries.length > 1 && storyAt(beats, entries[0]!, now) === null;
     const current = isLeadIn ? 1 : atPlayhead;
     const isStuck = next < 0 && stuckStepOf(state) !== undefined;
     const isOver = next < 0 && !isStuck && !beats.findLast(({ at }) => at <= now)?.story;
-    const [open, growth] = [storyAt(beats, entries[current]!, now), lastGapGrowth(beats, reportedEndOf(state))];
+    const open = storyAt(beats, entries[current]!, now);
+    const growth = lastGapGrowth(beats, reportedEndOf(state));
     return { entries, beats, current, open, isStuck, isOver, growth };
   };
   const last = useRef<ReturnType<typeof inputsOf>>(null);

@@ -1,4 +1,4 @@
-/** A change in the past starts a branch, and the later work seems gone. This notice floats above the bar, and leads back to it. */
+/** Acting in the past starts a branch, so later work seems lost. This notice above the time bar leads back to it. */
 
 import { t } from '@lingui/core/macro';
 import { GitBranch } from 'lucide-react';
