@@ -16,7 +16,7 @@ export interface Names {
   network?(id: string): string | undefined;
   /** The name of the task that a container belongs to. */
   container?(id: string): string | undefined;
-  /** Tells from the events that followed whether a proposed change has failed. */
+  /** Returns true if the later events show that a proposed change has failed. */
   isUncommitted?(event: TraceEvent): boolean;
 }
 
@@ -56,7 +56,7 @@ export interface Subjects {
   node: string;
   service: string;
   task: string;
-  /** For a sentence that names no node. A task without a number is told from its service by its node. */
+  /** The task, for a sentence that names no node. A task without a slot reads "web on node1". */
   taskOnNode: string;
   network: string;
   /** From the payload's `name` and `image`, without task id and digest. */

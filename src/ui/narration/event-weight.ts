@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../protocol/events.ts';
 
-/** Returns 0 for a routine event, and up to 6 for one that changes the whole swarm. */
+/** Rates an event's importance: 0 for a routine event, and up to 6 for one that changes the whole swarm. */
 export function weightOf(event: TraceEvent): number {
   const state = 'state' in event.data ? event.data.state : '';
   switch (event.kind) {

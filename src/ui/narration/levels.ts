@@ -1,4 +1,4 @@
-/** Adapts a story's caption to the reader: the concept for a beginner, the raw payload as well for an engineer. */
+/** Adapts a caption to the chosen level: a beginner gets the concept, and an engineer also the event's payload. */
 
 import { t } from '@lingui/core/macro';
 import type { CaptionText } from '../../diagnosis/words/wording.ts';
@@ -12,6 +12,7 @@ export const narratorLevels: readonly { level: NarratorLevel; about: string }[] 
   { level: 'engineer', about: t`Adds each event's kind and raw fields` },
 ];
 
+/** A story is a chain of related events, such as a failover. Each of its phases has a caption. */
 type PhaseName = StoryView['phase']['is'];
 
 /** A beginner reads these in place of the second sentence. */
@@ -24,7 +25,7 @@ const concepts: Partial<Record<PhaseName, string>> = {
   'update-started': t`New containers replace the old ones, by default one at a time.`,
 };
 
-/** `event` is the cause of the phase, if the page still has it. */
+/** Rewrites a phase's caption for `level`. `event` caused the phase, if the page still has it. */
 export function atLevel(text: CaptionText, phase: PhaseName, level: NarratorLevel, event?: TraceEvent): CaptionText {
   if (level === 'beginner') return { ...text, rest: concepts[phase] ?? text.rest };
   if (!event || level === 'user') return text;

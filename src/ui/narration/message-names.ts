@@ -29,5 +29,5 @@ const names: Readonly<Record<string, string>> = {
   'packet.vxlan': t`VXLAN packet`,
 };
 
-/** A kind without a name of its own goes by its identifier, such as `gossip.ping`. */
+/** Returns the display name of a kind of message, or else the kind itself, such as `gossip.ping`. */
 export const messageName = (kind: string): string => names[kind] ?? kind;

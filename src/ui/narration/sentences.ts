@@ -26,7 +26,6 @@ const sentences: SentenceTable<EventPayloads> = {
   ...trafficSentences,
 };
 
-/** Every kind of event. */
 export const eventKinds = Object.keys(sentences) as readonly EventKind[];
 
 export function sentenceOf<Kind extends EventKind>(event: TraceEvent & EventOf<Kind>, names: Names): CaptionText {

@@ -1,4 +1,4 @@
-/** Formats virtual times and rates: `0:56.62`, `1:02:03.4`, `×0.02`, `1/1000`. */
+/** Formats simulated ("virtual") times and playback rates: `0:56.62`, `1:02:03.4`, `×0.02`. */
 import { i18n } from '#i18n';
 import type { Micros } from '../../protocol/events.ts';
 

@@ -1,4 +1,4 @@
-/** A leader traces a change when it proposes it. Without a majority, that change does not happen. */
+/** The events that a leader emits when it proposes a change. Without a majority, that change does not happen. */
 import type { EventKind, TraceEvent } from '../../protocol/events.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';

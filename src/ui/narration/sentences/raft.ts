@@ -8,12 +8,10 @@ import type { RaftPayloads } from '../../../protocol/event-payloads.ts';
 import { majorityOf } from '../../../protocol/reachability.ts';
 import type { Names, SentenceTable } from '../event-subjects.ts';
 
-/** The votes that win an election among this many managers. */
-
 const memberName = ({ nodeId, raftId }: RaftPayloads['raft.member.add'], names: Names): string =>
   names.node(nodeId ?? '') ?? shortId(nodeId ?? raftId);
 
-/** In seconds: the shortest election timeout, less one tick. */
+/** A silence is mentioned from this many seconds on: the shortest election timeout, less one tick. */
 const LONG_SILENCE = 9;
 
 export const raftSentences: SentenceTable<RaftPayloads> = {

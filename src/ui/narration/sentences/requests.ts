@@ -4,7 +4,7 @@ import { shortId } from '../../../diagnosis/words/docker-terms.ts';
 import type { InputPayloads } from '../../../protocol/event-payloads.ts';
 import type { Names, Subjects } from '../event-subjects.ts';
 
-/** `id` is the first group of the route's pattern. */
+/** Builds the sentence for a route. `id` is the first group of the route's pattern. */
 type Wording = (host: string, id: string, names: Names) => string;
 
 const named =
