@@ -1,4 +1,4 @@
-/** Words the comparison by which a manager has decided about a message. */
+/** Explains why a manager accepted or refused a Raft message, as a speech bubble and as a full sentence. */
 import { plural, t } from '@lingui/core/macro';
 import type { RaftArrival, RaftDecision } from '../../../protocol/raft-messages.ts';
 import type { LogPosition } from '../../../protocol/reasons.ts';
@@ -8,7 +8,7 @@ export interface DecisionText {
   isRefusal: boolean;
   /** A count is still short of a majority. */
   isWaiting?: true;
-  /** A few words for the picture. */
+  /** A few words for the speech bubble on the ring. */
   short: string;
   /** Replaces `short` while time runs, when nobody can study a comparison of logs. */
   outcome?: string;
@@ -19,7 +19,7 @@ const yes = (short: string, sentence: string): DecisionText => ({ isRefusal: fal
 const no = (short: string, sentence: string): DecisionText => ({ isRefusal: true, short, sentence });
 const notYet = (short: string, sentence: string): DecisionText => ({ ...yes(short, sentence), isWaiting: true });
 
-/** `node` is the receiver. */
+/** Describes the decision of `node`, the receiver, about a message that has arrived. */
 export function decisionText(node: string, { decision, from, type, term, termBefore }: RaftArrival): DecisionText {
   switch (decision.code) {
     case 'stale-term':

@@ -1,4 +1,7 @@
-/** Chooses the decisions that the Raft view shows. */
+/**
+ * Chooses which of a manager's decisions about Raft messages the view shows. While messages are held (`hold`), the user
+ * advances Raft by hand, one "move" at a time, such as delivering a message.
+ */
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftArrival, RaftHold } from '../../../protocol/raft-messages.ts';
 import { type DecisionText, decisionText } from './decision-text.ts';
@@ -15,7 +18,7 @@ function rankOf({ decision, term, termBefore }: RaftArrival): number {
     : 1;
 }
 
-/** While time runs, entries are accepted all the time, a health check takes a moment, and a gap is soon filled. */
+/** Returns true if it is shown while time runs. Accepted entries, health checks and brief gaps are routine. */
 const isRemarkable = ({ type, decision }: RaftArrival, commitIndex: number): boolean =>
   (type.endsWith('vote-request') && decision.code !== 'checks-candidate') ||
   (decision.code === 'log-mismatch' && decision.previous.index > commitIndex) ||

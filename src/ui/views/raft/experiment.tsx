@@ -1,4 +1,6 @@
-/** The experiment without Raft's commit rule: its switches, and the notice that marks it and its outcome. */
+/**
+ * The switches and the notice for turning off Raft's rule that a leader commits only its own term's entries (5.4.2).
+ */
 import { t } from '@lingui/core/macro';
 import { FlaskConical } from 'lucide-react';
 import type { JSX } from 'react';

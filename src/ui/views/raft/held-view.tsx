@@ -1,4 +1,4 @@
-/** The Raft view while messages are held: the ring beside the logs and the decisions of the latest move. */
+/** The Raft view while the user holds messages and delivers them by hand: the ring, the logs, the latest decisions. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
@@ -26,7 +26,7 @@ const TWO_COLUMNS = 660;
 const LEAST_LOG_WIDTH = 300;
 
 export function HeldView({ managers, hold, now, width, height }: Props): JSX.Element {
-  // A scene says itself what was decided, and asks for the logs where it is about them.
+  // A scene (a slide of a talk) explains the decisions itself, and asks for the logs if it needs them.
   const isScene = useGuide(({ stage }) => stage === 'scene');
   const isRehearsed = useHiddenParts(({ hidden }) => hidden.includes('moves')) && isScene;
   const hasLog = useRaftPanel(({ raftPanel }) => raftPanel === 'log') || !isRehearsed;

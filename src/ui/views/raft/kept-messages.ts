@@ -1,4 +1,4 @@
-/** The Raft messages that a snapshot has. The trace has no event for a heartbeat or an AppendEntries. */
+/** Reads the recent Raft messages from a snapshot, because the event log has no heartbeats or AppendEntries. */
 import type { Micros } from '../../../protocol/events.ts';
 import { KEPT_RAFT_MESSAGES } from '../../../protocol/raft-messages.ts';
 import type { MessageView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -18,7 +18,7 @@ export interface ChartedMessages {
   cutOff: Record<'heartbeats' | 'others', Micros | null>;
 }
 
-/** Leaves out the time of which only some messages are kept. Half a broadcast would look as if a manager had been passed over. */
+/** Returns the sequence chart's messages, from when all are kept. Half a broadcast would seem to skip a manager. */
 export function chartedMessages(snapshot: Snapshot | null): ChartedMessages {
   const cutOffOf = (ofHeartbeats: boolean): Micros | null => {
     const kept = (snapshot?.recentMessages ?? []).filter((one) => one.raft && isHeartbeat(one) === ofHeartbeats);

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
 
-/** Words a time in the unit that suits this election timeout. */
+/** Formats a time in the unit that suits this election timeout. */
 export function timerText(time: Micros, timeout: Micros, digits = 1): string {
   const seconds = (time / 1e6).toFixed(digits);
   const milliseconds = Math.round(time / 1000);

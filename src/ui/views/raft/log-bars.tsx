@@ -1,11 +1,13 @@
-/** The whole logs on one scale, once a snapshot has replaced entries. The table has room only for the newest. */
+/**
+ * Shows the managers' whole logs as bars, once a Raft snapshot has replaced entries. The table shows only the newest.
+ */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { rangeText } from './log-entries.ts';
 import { type LogSpan, logSpans } from './log-spans.ts';
 import { comparableLog, type Manager } from './managers.ts';
 
-/** With the gap below it. */
+/** A bar's height in pixels, with the gap below it. */
 export const BAR_HEIGHT = 36;
 
 const COLORS: Record<LogSpan['kind'], string> = {

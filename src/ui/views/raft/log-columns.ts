@@ -11,7 +11,7 @@ export interface LogColumn {
   isEqual: boolean;
 }
 
-/** Entries in question get up to `most` columns. Others only fill the table up to `preferred`. */
+/** Important entries, such as conflicts, get up to `most` columns. Others only fill up to `preferred`. */
 export interface ColumnCounts {
   most: number;
   preferred: number;

@@ -15,8 +15,8 @@ export interface LogLayout {
 
 const NARROW_BELOW = 36;
 const WIDTHS = { narrow: { name: 5.8, prefix: 4.3, gap: 1.2 }, wide: { name: 9, prefix: 5, gap: 2.4 } };
-const ENTRY_WIDTH = { least: 4.6, normal: 5.3, large: 7.5, most: 12 };
-const ROW_HEIGHT = { least: 2.2, normal: 2.45, large: 4, most: 4.2 };
+const ENTRY_WIDTH = { min: 4.6, normal: 5.3, large: 7.5, max: 12 };
+const ROW_HEIGHT = { min: 2.2, normal: 2.45, large: 4, max: 4.2 };
 const HEADER = 2.4;
 const FOOTER = 2.5;
 /** Figure 8 of the Raft paper needs this many entries side by side. */
@@ -35,12 +35,12 @@ export function logLayout(logs: readonly RaftLogView[], names: readonly string[]
     const count = (kind: LogColumn['kind']): number => columns.filter((column) => column.kind === kind).length;
     return (room - count('gap') * widths.gap) / count('entry');
   };
-  let most = fitting(ENTRY_WIDTH.least);
-  while (most > LEAST_ENTRIES && entryWidth(logColumns(logs, { most, preferred })) < ENTRY_WIDTH.least) most--;
+  let most = fitting(ENTRY_WIDTH.min);
+  while (most > LEAST_ENTRIES && entryWidth(logColumns(logs, { most, preferred })) < ENTRY_WIDTH.min) most--;
   const columns = logColumns(logs, { most, preferred });
   const isLarge = rowHeight >= ROW_HEIGHT.large && entryWidth(columns) >= ENTRY_WIDTH.large;
   const tracks = columns.map(({ kind }) =>
-    kind === 'entry' ? `minmax(0, ${ENTRY_WIDTH.most}em)` : `${widths[kind]}em`,
+    kind === 'entry' ? `minmax(0, ${ENTRY_WIDTH.max}em)` : `${widths[kind]}em`,
   );
   const tableHeight = (row: number): string => `${HEADER + names.length * row + FOOTER}em`;
   return {
@@ -50,8 +50,8 @@ export function logLayout(logs: readonly RaftLogView[], names: readonly string[]
     style: {
       gridTemplateColumns: `${nameWidth}em ${tracks.join(' ')} minmax(0, 1fr)`,
       gridTemplateRows: `${HEADER}em repeat(${names.length}, minmax(0, 1fr)) ${FOOTER}em`,
-      height: tableHeight(ROW_HEIGHT.most),
-      minHeight: tableHeight(ROW_HEIGHT.least),
+      height: tableHeight(ROW_HEIGHT.max),
+      minHeight: tableHeight(ROW_HEIGHT.min),
     },
   };
 }

@@ -1,4 +1,4 @@
-/** The replicated log: every manager's entries in question, and the leader's record of each follower (Raft paper, 5.3). */
+/** The replicated log as a table: a row per manager, and the leader's match and next index for it (Raft paper, 5.3). */
 import { t } from '@lingui/core/macro';
 import { Lock } from 'lucide-react';
 import type { JSX } from 'react';

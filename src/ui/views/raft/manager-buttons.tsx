@@ -1,4 +1,4 @@
-/** The buttons beside a manager: its power, and its move while it is selected or messages are held. */
+/** The buttons beside a manager on the ring: power, and a manual "move" (a leader writes, any other times out). */
 import { t } from '@lingui/core/macro';
 import { AlarmClock, Pencil } from 'lucide-react';
 import { type JSX, useState } from 'react';
@@ -30,6 +30,7 @@ export function ManagerButtons({ manager, isOn, box, hasLabels }: Props): JSX.El
   // A lesson hides the moves unless its step asks for one.
   const hasLesson = useHasLesson();
   const isAllowed = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
+  // A square box has space for only the power button.
   const hasMove = box.w !== box.h && isRunning(manager) && isAllowed && (isByHand || hasLesson);
   const layout = box.w > 1.5 * box.h ? '*:h-full! *:w-[calc(50%-2px)]!' : 'flex-col *:h-[calc(50%-2px)]! *:w-full!';
   const action = isOn

@@ -34,6 +34,6 @@ export function managerFace(name: string, snapshot: Snapshot | null): ManagerFac
 }
 
 export function useManagerFace(name: string): ManagerFace | null {
-  // A face is built anew for every snapshot; as text it can be compared.
+  // A summary is built anew for every snapshot; as text it can be compared.
   return JSON.parse(useCluster(({ snapshot }) => JSON.stringify(managerFace(name, snapshot)))) as ManagerFace | null;
 }

@@ -37,7 +37,7 @@ export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'qu
 
 export const isRunning = ({ role }: Manager): boolean => role !== null;
 
-/** The indexes and terms of another swarm cannot be compared with those of this one. */
+/** Returns the log, or null if it is empty or from another swarm, whose indexes and terms mean nothing here. */
 export const comparableLog = ({ log, isMember }: Manager): RaftLogView | null =>
   isMember && log?.lastIndex ? log : null;
 

@@ -1,4 +1,4 @@
-/** The card of opened Raft messages: their fields, their fate, and the buttons that decide it. */
+/** The popover for clicked Raft messages: their fields, their outcome, and buttons to deliver or drop them. */
 import { t } from '@lingui/core/macro';
 import { Fragment, type JSX, type MouseEvent, useEffect } from 'react';
 import { create } from 'zustand';

@@ -1,4 +1,4 @@
-/** Words a Raft message: briefly for its link, and with the fields of the paper's Figure 2 for its card. */
+/** Formats a Raft message: a short label for the ring, and the fields of the paper's Figure 2 for its popover. */
 import { t } from '@lingui/core/macro';
 import { raftMessageType } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';

@@ -35,7 +35,7 @@ const BAR_INSETS = 22;
 const STACKED = { desktop: { best: 290, least: 188 }, phone: { best: 290, least: 250 } };
 /** The tabs, the header and three rows of the chart. */
 const LEAST_DETAILS = 140;
-/** The room for the sign that there is more below. It would cover a timer, and on a phone the tabs. */
+/** The space for the scroll cue, which would otherwise cover a timer, and on a phone the tabs. */
 const SCROLL_CUE = { desktop: 14, phone: 46 };
 
 export default function RaftView(): JSX.Element {

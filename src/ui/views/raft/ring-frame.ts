@@ -1,4 +1,7 @@
-/** Puts the marks of Raft's messages on the ring. A message is a dot or a ballot, which its label replaces wherever that covers nothing. */
+/**
+ * Builds one frame of the messages on the ring of managers. Each is a dot, or a square "ballot" in an election, and is
+ * replaced by its label wherever that covers nothing.
+ */
 
 import { t } from '@lingui/core/macro';
 import { raftMessageType } from '../../../protocol/raft-messages.ts';
@@ -19,11 +22,12 @@ import { centredOn, ringBounds, ringObstacles, TAG_WIDTH } from './ring-places.t
 export interface RingSetting {
   centers: ReadonlyMap<string, Point>;
   layout: RingLayout;
-  /** The places of the managers' decisions. */
+  /** The boxes of the speech bubbles with the managers' decisions. */
   bubbles: readonly Box[];
   measure: Measure;
 }
 
+/** The start and end of one direction of a link, in pixels. */
 type Lane = readonly [Point, Point];
 
 const LABEL = { height: 22, padding: 20, size: 13, weight: 600 } as const;

@@ -1,4 +1,7 @@
-/** Places the managers on an ellipse, as large as the region allows, with room for each one's two buttons. */
+/**
+ * Places the managers on an ellipse, as large as the region allows, with space for each one's two buttons. Lengths are
+ * pixels from the region's top left corner, with y pointing down; `w` and `h` are a box's width and height.
+ */
 import { type Box, overlaps, type Point } from '../../state/geometry.ts';
 
 export interface RingPosition {
@@ -69,7 +72,7 @@ export function layoutRing(
   }
 }
 
-/** Gives up size for links on which held messages have room. */
+/** Like `layoutRing`, but with smaller managers and longer links, on which held messages fit. */
 export function layoutRoomyRing(count: number, width: number, height: number, buttonHeight: number): RingLayout {
   const shapes = (['labelled', 'icon-row'] as const).flatMap((buttons) =>
     [140, 120, 100, 80, 60].map((link) => ({ ...SHAPES[0]!, buttons, link })),
@@ -103,6 +106,7 @@ export function fitRing(
   return null;
 }
 
+/** Positions managers of this radius, with their buttons on `side`. Returns null if the region is too small. */
 function place(
   count: number,
   { width, height }: { width: number; height: number },
@@ -111,6 +115,7 @@ function place(
   buttonHeight: number,
   { maxAspect, isFlat, buttons }: Shape,
 ): RingPosition[] | null {
+  // `w` and `h` are one button's size. `row` and `pair` are the size of both, below and beside a manager.
   const h = buttons === 'icon-column' && buttonHeight < BUTTON_HEIGHT.phone ? SMALL_BUTTON : buttonHeight;
   const w = buttons === 'labelled' ? LABELLED_BUTTON_WIDTH : h;
   const row = { w: buttons === 'power' ? w : 2 * w + PAIR_GAP, h };
@@ -133,6 +138,7 @@ function place(
   const radiusX = Math.min(maxX, maxY * maxAspect);
   const radiusY = Math.min(maxY, maxX * maxAspect);
   const centerY = above - top * radiusY + (freeHeight - (bottom - top) * radiusY) / 2;
+  // On the unit circle, y is -1 for the top manager and negative for the upper half.
   return units.map((unit) => {
     const center = { x: Math.round(width / 2 + unit.x * radiusX), y: Math.round(centerY + unit.y * radiusY) };
     // Where managers stand close, a button moves up or down, away from its neighbour.

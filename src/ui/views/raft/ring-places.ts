@@ -1,4 +1,4 @@
-/** The ring as the label pass sees it: the boxes to keep clear, and the places that a label may take. */
+/** Gives `placeLabels` the ring's obstacles, and the candidate boxes for its labels. Lengths are in pixels. */
 import type { Box, Point } from '../../state/geometry.ts';
 import { around, within } from '../canvas/labels/place-labels.ts';
 import { pointOnLink, type RingLayout, timerLabelOf } from './ring-layout.ts';
@@ -16,7 +16,7 @@ export const ringBounds = ({ width, height }: RingLayout): Box => ({ x: 2, y: 2,
 
 /** A label may cover this much of a manager's rim, which is its timer. */
 const RIM = 5;
-/** A disc counts as the boxes that have their corners at these angles. */
+/** A manager's circle is approximated by the rectangles that have their corners at these angles. */
 const CORNERS = [1, 3, 5, 7].map((part) => (part * Math.PI) / 16);
 
 /** A tag usually names a vote or a condition. With a fault and a count of votes, it is at its widest. */
@@ -33,7 +33,7 @@ export function ringObstacles({ positions, radius }: RingLayout, tagWidth = TAG_
   ]);
 }
 
-/** Each size is tried all along the link. The last may also stand near it. */
+/** Yields boxes along a link and just beside it, for each size in turn, and then further off for the last size. */
 export function* placesOnLink(layout: RingLayout, from: Point, to: Point, sizes: readonly Size[]): Generator<Box> {
   const { radius } = layout;
   for (const size of sizes)
@@ -45,7 +45,7 @@ export function* placesOnLink(layout: RingLayout, from: Point, to: Point, sizes:
 
 const TURNS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6].map((part) => (part * Math.PI) / 6);
 
-/** The places on the outside come first, which leaves the links to the messages. */
+/** Yields boxes around a manager. Those outside the ring come first, which leaves the links to the messages. */
 export function* placesBeside(layout: RingLayout, center: Point, size: Size): Generator<Box> {
   const [dx, dy] = [layout.radius + size.w / 2, layout.radius + size.h / 2 + 12];
   const outwards = Math.atan2(center.y - layout.height / 2, center.x - layout.width / 2);

@@ -1,4 +1,6 @@
-/** Divides the Raft view so that all managers are in sight. The details give way to them. */
+/**
+ * Divides the Raft view's pixels between the ring and the details (chart and log), so that all managers are visible.
+ */
 import { BUTTON_HEIGHT, fitRing } from './ring-layout.ts';
 
 /** In a narrower view, such as beside a lesson on a projector, the details are narrow or stand below the ring. */

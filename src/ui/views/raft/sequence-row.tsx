@@ -55,6 +55,7 @@ interface Props {
   isTabStop: boolean;
 }
 
+/** Horizontal positions (`x`, `xOf`) are in percent of the chart's width. */
 export function SequenceRow({ row, time, managers, isTabStop }: Props): JSX.Element {
   const xOf = (name: string): number => ((managers.indexOf(name) + 0.5) / managers.length) * 100;
   return (

@@ -1,6 +1,6 @@
 /**
- * Builds the rows of the message sequence chart. Role changes, commits and votes come from the trace, so they are complete for
- * any moment. The other messages come from the snapshot.
+ * Builds the rows of the message sequence chart. Role changes, commits and votes come from the trace (the event log),
+ * so they are complete for any time. The other messages come from the snapshot.
  */
 
 import { voteRefusalText } from '../../../diagnosis/words/reasons.ts';
@@ -138,7 +138,10 @@ export function sequenceRows(input: SequenceInput): Row[] {
 /** The notes that a swarm gets while it is formed. */
 const FORMING: readonly Note['type'][] = ['started', 'candidate', 'leader', 'committed'];
 
-/** Begins with the first message or fault. A single manager sends no messages, so it begins with its start, and its commits count as repeats. */
+/**
+ * Returns the rows from the first message or fault on. A single manager sends no messages, so its rows begin with its
+ * start, and its commits count as repeats.
+ */
 export function recentRows(input: SequenceInput): Row[] {
   const rows = sequenceRows(input);
   if (input.managers.length === 1)
@@ -232,7 +235,7 @@ function silenceBefore(event: TraceEvent): Item[] {
     : [];
 }
 
-/** `campaigns` tracks the term of each manager's latest election, which the event of a lost request does not carry. */
+/** Converts an event. `electionTerms` holds each manager's latest term, which the event of a lost request lacks. */
 function tracedItem(event: TraceEvent, campaigns: Map<string, number>): Item | null {
   const { at, machine: node = '' } = event;
   const note = (change: Note): Item => ({ at, node, change });

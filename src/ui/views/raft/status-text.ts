@@ -23,11 +23,11 @@ interface Status {
 
 type Member = Manager & { raft: RaftView };
 
-/** A host can be a member twice, so each of `others` takes one name away. */
+/** Removes one occurrence of each of `others`, because a host can be a member twice. */
 export const without = (names: readonly string[], others: readonly string[]): readonly string[] =>
   others.reduce((rest, name) => (rest.includes(name) ? rest.toSpliced(rest.indexOf(name), 1) : rest), names);
 
-/** Names the running managers with which `own` can exchange messages now, including itself. */
+/** Names the running managers with which `origin` can exchange messages now, including itself. */
 function reachedBy(own: Manager, managers: readonly Manager[], links: Snapshot['links'] = []): string[] {
   const isClogged = (name: string): boolean =>
     links.some(
@@ -39,8 +39,8 @@ function reachedBy(own: Manager, managers: readonly Manager[], links: Snapshot['
 }
 
 /**
- * Counts the leader and the followers that answer its heartbeats. A follower that is down or cut off drops out at once, before the
- * leader can notice. Any other fault, such as packet loss, shows as silence.
+ * Counts the leader and the followers that answer its heartbeats. A follower that is down or cut off drops out at once,
+ * before the leader can notice. Any other fault, such as packet loss, shows as silence.
  */
 function contactTally(leader: Member, managers: readonly Manager[], links: Snapshot['links'], now: Micros): Tally {
   const { peers, members } = leader.raft;
