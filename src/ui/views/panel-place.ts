@@ -1,4 +1,7 @@
-/** Chooses where a panel floats over the stage. A panel hangs from the stage's top, so only its horizontal place is open. */
+/**
+ * Positions a floating panel, such as the inspector, so that it covers the least of what it describes. A panel hangs
+ * from the top of `#stage`, the element that holds the view, so only its horizontal position is chosen.
+ */
 import { type RefObject, useLayoutEffect, useState } from 'react';
 import { shallow } from 'zustand/shallow';
 import type { ObjectRef } from '../../protocol/events.ts';
@@ -13,14 +16,15 @@ import { measureIn, type ObjectBoxes, objectBoxes, watchObjectBoxes } from './ca
 /** The distance in pixels of the panel from one side of the stage. */
 export type PanelPlace = { left: number } | { right: number };
 
+/** A horizontal range in pixels: its left edge `x` and its width `w`. */
 type Span = Pick<Box, 'x' | 'w'>;
 
 /** The gap to the edge of the stage, and to what the panel stands beside. */
 const MARGIN = 8;
 
 /**
- * Returns the place for `panel`. It is chosen again only when the subjects, the view, the window or the neighbour change, so a panel
- * does not move while it is read. `neighbour` is another open panel, which this one must not cover.
+ * Returns the position for `panel`. It is chosen again only when the subjects, the view, the window or the neighbour
+ * change, so a panel does not move while it is read. `neighbour` is another open panel, which this one must not cover.
  */
 export function usePanelPlace(
   panel: RefObject<HTMLElement | null>,
@@ -48,7 +52,7 @@ export function usePanelPlace(
   return place;
 }
 
-/** Tries both edges, and the places beside the Overview's sidebar and the neighbour. Returns those that are equally good. */
+/** Tries both edges, and beside the Overview's sidebar and the neighbour. Returns all equally good positions. */
 function freePlaces(
   stage: HTMLElement,
   boxes: ObjectBoxes,
@@ -77,7 +81,7 @@ function freePlaces(
   return best.map((left) => (left === rightmost ? { right: MARGIN } : { left }));
 }
 
-/** Keeps the places at which the panel covers the fewest pixels of the spans' widths. */
+/** Keeps the left edges at which the panel covers the fewest pixels of the spans' widths. */
 function leastCovering(lefts: readonly number[], width: number, spans: readonly Span[]): number[] {
   const covered = lefts.map((left) =>
     Math.round(
@@ -87,7 +91,7 @@ function leastCovering(lefts: readonly number[], width: number, spans: readonly 
   return lefts.filter((_, index) => covered[index] === Math.min(...covered));
 }
 
-/** Returns the objects in which one is seen at work: a task's node, a service's tasks, a request's nodes, the quorum's managers. */
+/** Returns the objects related to one: a task's node, a service's tasks, a request's nodes, the swarm's managers. */
 function relatedObjects(snapshot: Snapshot, ref: ObjectRef): ObjectRef[] {
   const { kind, id } = splitRef(ref);
   const machine = (name: string): ObjectRef => `machine:${name}`;

@@ -5,7 +5,7 @@ import { namedObject } from '../../state/named-object.ts';
 import { splitRef } from '../../state/rows.ts';
 import { useSpotlight } from '../../state/spotlight.ts';
 
-/** Returns the id of the service that a drawing names, or else of the first in the spotlight. */
+/** Returns the id of the service that the step's requested drawing names, or else of the first that it highlights. */
 export function useAskedService(): string | null {
   const drawn = useDrawings(({ slot, ranking, backends }) => (slot || ranking || backends)?.split(' ')[0]);
   const lit = useSpotlight((state) => state.names);

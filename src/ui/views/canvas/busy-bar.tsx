@@ -1,4 +1,4 @@
-/** A bar that fills up with how busy a task or a service is. It lies on a service's hue, so its colours suit both themes. */
+/** A bar that shows the load of a task or service, from 0 to 1. It lies on the service's colour in both themes. */
 import type { JSX } from 'react';
 import { palettes } from '../../look/palette.ts';
 import { isFull } from '../../state/task-loads.ts';

@@ -1,4 +1,4 @@
-/** The rule by which the Raft, Network and Scheduler views become compact. Their parts follow it with `in-data-compact:`. */
+/** Decides when the Raft, Network and Scheduler views are compact. Their CSS follows with `in-data-compact:`. */
 import type { Size } from './element-size.ts';
 
 const COMPACT_BELOW = 330;

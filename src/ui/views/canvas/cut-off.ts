@@ -3,7 +3,7 @@ import { cached } from '../../../lib/cached.ts';
 import { outageOf, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { LinkView, Snapshot } from '../../../protocol/snapshot.ts';
 
-/** Of two sides, the one without the quorum is cut off, or else the smaller one. */
+/** Returns true if the host is on the side of a partition without the quorum, or else on the smaller side. */
 export function isCutOff(snapshot: Snapshot, name: string): boolean {
   const { machines, links } = snapshot;
   const peers = cutPeers(links, name);
@@ -13,10 +13,10 @@ export function isCutOff(snapshot: Snapshot, name: string): boolean {
   return !side.has(name) && [...peers].filter((peer) => side.has(peer)).length > side.size / 2;
 }
 
-/** `hosts` is null without a quorum. */
+/** The hosts that reach the quorum; null if there is none. */
 type QuorumSide = { hosts: ReadonlySet<string> | null };
 
-/** The map asks for each of a thousand nodes. */
+/** A cache, because the map of a large cluster asks once for each of a thousand nodes. */
 const sideBySnapshot = new WeakMap<Snapshot, QuorumSide>();
 
 function quorumSide(snapshot: Snapshot): QuorumSide {
@@ -29,7 +29,7 @@ function quorumSide(snapshot: Snapshot): QuorumSide {
 const NO_PEERS: ReadonlySet<string> = new Set();
 const peersByLinks = new WeakMap<readonly LinkView[], Map<string, Set<string>>>();
 
-/** A request needs both directions of a link, so one cut direction counts. */
+/** Returns the hosts to which this one's link is cut. One direction counts, because a request needs both. */
 export function cutPeers(links: Snapshot['links'], name: string): ReadonlySet<string> {
   return (links && cached(peersByLinks, links, allCutPeers).get(name)) ?? NO_PEERS;
 }

@@ -2,7 +2,7 @@ import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { machineNamed } from '../../state/rows.ts';
 
-/** Returns the host whose dispatcher works, if there is one. */
+/** Returns the name of the working leader, which runs SwarmKit's dispatcher, or null if there is none. */
 export function dispatcherOf(snapshot: Snapshot): string | null {
   const leader = machineNamed(snapshot, workingQuorum(snapshot)?.leader ?? null);
   return leader?.power && leader.daemon === 'running' && !snapshot.stale ? leader.name : null;

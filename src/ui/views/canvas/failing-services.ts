@@ -17,13 +17,16 @@ function failingServices({ snapshot, withheld }: ClusterState): string[] {
     .map(({ id }) => id);
 }
 
-/** A service is not failing merely because some container cannot reach it. If that is its fault, another finding says so. */
+/**
+ * Returns true if a diagnosis finding is a problem of its subject. A service is not failing merely because some
+ * container cannot reach it; if that is its fault, another finding says so.
+ */
 export function blamesSubject({ severity, code, figures, subject }: Finding): boolean {
   if (severity !== 'problem') return false;
   return code !== 'requests-failing' || figures.from === null || figures.from === subject.name;
 }
 
-/** Requests that a node or the network loses are not held against their service. */
+/** Keeps the findings that `blamesSubject` accepts, except requests that a node or the network has lost. */
 export function blaming(findings: readonly Finding[]): Finding[] {
   const isLostOnTheWay = ({ code, cause }: Finding): boolean =>
     code === 'requests-failing' &&

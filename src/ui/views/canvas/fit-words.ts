@@ -1,4 +1,4 @@
-/** Chooses the wording that fits a width. */
+/** Picks the text that fits a width in pixels. `wordings` are alternative texts, longest first. */
 import type { Measure } from './geometry.ts';
 
 /** Returns the width of a text in one size and weight. */
@@ -13,7 +13,7 @@ export const rulerOf =
 export const fitting = (wordings: readonly string[], width: number, ruler: Ruler): string | undefined =>
   wordings.find((text) => ruler(text) <= width);
 
-/** As a last resort, cuts the last wording. A name keeps its end, which tells it from the others. */
+/** Like `firstThatFits`, but falls back to truncating the last wording. `kept` is the end that survives. */
 export function clipped(wordings: readonly string[], width: number, ruler: Ruler, kept: 'start' | 'end'): string {
   const last = wordings.at(-1) ?? '';
   let text = fitting(wordings, width, ruler);

@@ -1,4 +1,7 @@
-/** Points, boxes and polylines, in pixels from the picture's top left corner. */
+/**
+ * Geometry helpers for the views. Coordinates are pixels from the view's top left corner, with y pointing down. A `Box`
+ * is its top left corner (`x`, `y`), its width `w` and its height `h`.
+ */
 
 import { line as d3Line } from 'd3-shape';
 import type { Box, Point } from '../../state/geometry.ts';
@@ -31,7 +34,7 @@ export function lengthOf(line: Polyline): number {
 
 /** Returns the point `travelled` pixels along a non-empty line, and whether the line runs to the left there. */
 export function pointAlong(line: Polyline, travelled: number): Point & { leftwards: boolean } {
-  let left = Math.max(0, travelled);
+  let remaining = Math.max(0, travelled);
   // A line that begins upright counts as running the way that it turns first.
   const startX = line[0]!.x;
   let leftwards = (line.find(({ x }) => x !== startX)?.x ?? startX) < startX;
@@ -39,22 +42,23 @@ export function pointAlong(line: Polyline, travelled: number): Point & { leftwar
     const [from, to] = [line[index - 1]!, line[index]!];
     const length = distance(from, to);
     if (to.x !== from.x) leftwards = to.x < from.x;
-    if (length > 0 && left <= length) {
-      const share = left / length;
+    if (length > 0 && remaining <= length) {
+      const share = remaining / length;
       return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share, leftwards };
     }
-    left -= length;
+    remaining -= length;
   }
   return { ...line.at(-1)!, leftwards };
 }
 
-const ARROWHEAD = 9;
+const ARROWHEAD_LENGTH = 9;
 
+/** Appends three points that draw an arrowhead at the line's end. */
 export function withArrowhead(line: Polyline): Polyline {
   const tip = line.at(-1)!;
   const before = line.findLast((point) => distance(point, tip) > 0);
   if (!before) return line;
-  const share = ARROWHEAD / distance(before, tip);
+  const share = ARROWHEAD_LENGTH / distance(before, tip);
   const [x, y] = [tip.x + (before.x - tip.x) * share, tip.y + (before.y - tip.y) * share];
   const barb = (side: number): Point => ({ x: x + side * (tip.y - y), y: y - side * (tip.x - x) });
   return [...line, barb(0.6), barb(-0.6), tip];

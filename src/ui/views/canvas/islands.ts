@@ -1,10 +1,10 @@
-/** The sides of a network partition. */
+/** Assigns every host to a side of a network partition, for the views that draw the sides apart. */
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { cutsOf } from './tools/cuts.ts';
 
 export interface Island {
   hosts: string[];
-  /** Wordings of its count of managers, longest first. */
+  /** Alternative titles with its count of managers, longest first. */
   titles: readonly string[];
   hasQuorum: boolean;
 }

@@ -1,4 +1,4 @@
-/** Sums a node's status up in the one line that its card has, and in what the leader believes of it. */
+/** Condenses a node's status into the one line on its card, and says where the leader's record of it is wrong. */
 import { t } from '@lingui/core/macro';
 import { hasLeft, isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
@@ -8,17 +8,17 @@ import { hostCondition } from './node-condition.ts';
 import { countdownWith, isAlive, isReconnecting, type NodeStatus, type Note } from './node-status.ts';
 
 export interface StatusLine {
-  /** Longest first. In a countdown, `TIME` stands for the seconds that are left. */
+  /** Alternative texts, longest first. In a countdown, `TIME_PLACEHOLDER` stands for the seconds left. */
   wordings: string[];
   tone: Note['tone'];
-  /** It tells only of the node's part in Raft, which a lesson can hide. */
+  /** The line is only about the node's role in Raft, which a lesson can hide. */
   isOfRaft: boolean;
   /** The role and every note. */
   hint: string;
 }
 
 export interface Belief {
-  /** Longest first. */
+  /** Alternative texts, longest first. */
   wordings: string[];
   hint: string;
 }
@@ -27,7 +27,7 @@ const FAULT = 4;
 
 export const TIME = '00 s';
 
-/** Returns null while the leader is right, if there is none, and on a watched swarm, of which only the belief is known. */
+/** Returns the leader's wrong record of a node. Null if it is right, without a leader, and on a watched swarm. */
 export function beliefOf(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): Belief | null {
   const leader = dispatcherOf(snapshot);
   if (!node || !leader || leader === machine.name || machine.known === 'node') return null;
@@ -46,7 +46,7 @@ export function beliefOf(machine: MachineView, node: NodeView | undefined, snaps
   };
 }
 
-/** The most urgent note takes the line. `hasBelief`: the managers' record is shown elsewhere. */
+/** Builds the line from the most urgent note. `hasBelief` is true if the leader's record is shown elsewhere. */
 export function statusLine({ role, tone, notes }: NodeStatus, hasBelief: boolean): StatusLine {
   const hint = [
     role,
@@ -86,7 +86,7 @@ export const byUrgency = (notes: readonly Note[], hasBelief: boolean): Note[] =>
     .filter(({ kind, countdown }) => kind !== 'plate' && countdown !== 'down' && !(kind === 'record' && hasBelief))
     .sort((a, b) => urgencyOf(b) - urgencyOf(a));
 
-/** A fault of the host comes first. A wall already shows that a node is cut off, so its part in an election says more. */
+/** Ranks a note; host faults are highest. Elections outrank "cut off", which the partition's border shows too. */
 function urgencyOf({ kind, tone, condition }: Note): number {
   if (kind === 'raft') return 3;
   if (tone !== 'danger') return Number(tone === 'accent');

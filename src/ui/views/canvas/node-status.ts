@@ -1,4 +1,7 @@
-/** The one status of a node, for every view: its role, and notes on whatever is unusual. `node-line.ts` sums it up. */
+/**
+ * Computes a node's status for every view: its role, and notes on whatever is unusual. A `machine` is the host as it
+ * really is; a `node` is the managers' record of it. `node-line.ts` condenses the status to one line.
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { hasLeft, isOutOfContact, isUnlistedHost, isUnreachable } from '../../../diagnosis/facts/actual-state.ts';
@@ -9,6 +12,7 @@ import { duration } from '../../../diagnosis/words/wording.ts';
 import { cached } from '../../../lib/cached.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ClosedPort } from '../../../protocol/firewall.ts';
+import { majorityOf } from '../../../protocol/reachability.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import {
@@ -22,7 +26,7 @@ import {
 import { conditionNote, hostCondition, type NodeCondition } from './node-condition.ts';
 import { downTimer, electionTimer } from './node-timer.ts';
 
-/** `down`: the managers have marked it Down, but it is alive. */
+/** Selects a node's colours. `down` means that the managers have marked it Down although it is alive. */
 export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'down' | 'unreachable' | 'outside' | 'laptop';
 
 export type Countdown = 'election' | 'down';
@@ -36,7 +40,7 @@ export interface Note {
   countdown?: Countdown;
   /** A wording for a narrow card. */
   short?: string;
-  /** It is about the node's part in `raft`, about the managers' `record` of it, or a lasting fact for its name `plate`. */
+  /** `raft`: its role in Raft. `record`: the managers' record of it. `plate`: a lasting fact, shown by its name. */
   kind?: 'raft' | 'record' | 'plate';
   icon?: 'label';
   /** Its symbol stands before the text. */
@@ -63,9 +67,10 @@ export interface NodeStatus {
   meters: Meter[];
 }
 
-/** A follower's timer is spelled out once this share of the shortest timeout has passed: it has missed a heartbeat by then. */
+/** A follower shows its countdown after this fraction of the shortest timeout, when it has missed a heartbeat. */
 const OVERDUE_SHARE = 0.2;
 const LABEL_LINES = 2;
+const WIDEST_COUNTDOWN: Record<Countdown, Micros> = { election: 19_900_000, down: 30_000_000 };
 
 export const isAlive = ({ power, daemon }: MachineView): boolean => power && daemon === 'running';
 
@@ -101,7 +106,7 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
   };
 }
 
-/** Returns the notes with their countdowns spelled out, for a view that does not follow the clock between snapshots. */
+/** Fills in the notes' countdowns, for a view that does not follow the clock between snapshots. */
 export function timedNotes(
   notes: readonly Note[],
   machine: MachineView,
@@ -173,7 +178,7 @@ function raftNotes(raft: RaftView, host: string, now: Micros): Note[] {
   if (raft.role === 'candidate') {
     // Its own vote is listed only once it is on the disk.
     const votes = new Set([host, ...raft.votesGranted]).size;
-    return [votesNote(votes, Math.floor(raft.members.length / 2) + 1)];
+    return [votesNote(votes, majorityOf(raft.members.length))];
   }
   if (raft.role === 'leader') return [];
   if (now - raft.electionTimerStarted < raft.electionTimeoutBase * OVERDUE_SHARE) {
@@ -181,7 +186,7 @@ function raftNotes(raft: RaftView, host: string, now: Micros): Note[] {
     return candidate ? [{ text: t`Voted for ${candidate}`, short: t`Voted`, tone: 'accent' }] : [];
   }
   const hint = t`It gets no heartbeat from a leader. When its election timer runs out, it becomes a candidate.`;
-  return [{ text: countdownText('election', 19_900_000), tone: 'accent', countdown: 'election', hint }];
+  return [{ text: countdownText('election', WIDEST_COUNTDOWN.election), tone: 'accent', countdown: 'election', hint }];
 }
 
 /** Reports what the managers have recorded about the node. */
@@ -216,14 +221,14 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
 
 const rejoinedByNodes = new WeakMap<readonly NodeView[], Set<string>>();
 
-/** Returns the hosts that have more than one node. The map asks for each of a thousand. */
+/** Returns the hosts that have more than one node. Callers cache it, because there can be a thousand nodes. */
 function rejoinedHosts(nodes: readonly NodeView[]): Set<string> {
   const [seen, rejoined] = [new Set<string>(), new Set<string>()];
   for (const { machine } of nodes) (seen.has(machine) ? rejoined : seen).add(machine);
   return rejoined;
 }
 
-/** Leaving tells the managers nothing, so they treat the node like one that has failed. */
+/** Returns the notes for a node that has left. The managers are not told, so they treat it as failed. */
 function formerNodeNotes(machine: MachineView, node: NodeView): Note[] {
   const hint = t`The managers are not told when a node leaves. They mark it Down, and list it until docker node rm removes it.`;
   const left: Note[] = machine.swarm === 'inactive' ? [] : [{ text: t`Left this swarm`, tone: 'danger', hint }];
@@ -238,7 +243,7 @@ const downNote = (): Note => ({ ...conditionNote('down'), short: nodeStateText('
 
 function downCountdown(): Note {
   const hint = t`The leader gets no heartbeat from it, and marks it Down when this time is up.`;
-  return { text: countdownText('down', 30_000_000), tone: 'danger', countdown: 'down', hint };
+  return { text: countdownText('down', WIDEST_COUNTDOWN.down), tone: 'danger', countdown: 'down', hint };
 }
 
 function reconnectingNote(): Note {

@@ -19,7 +19,7 @@ export function NodeSymbol({ condition }: { condition: NodeCondition }): JSX.Ele
   );
 }
 
-/** The managers' view. It is shown only while it differs from the actual state. */
+/** A tag with the leader's record of an object, shown only while that differs from the actual state. */
 export function BeliefLabel({
   text,
   hint,

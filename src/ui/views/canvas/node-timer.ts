@@ -5,7 +5,7 @@ import type { MachineView, NodeView } from '../../../protocol/snapshot.ts';
 export interface Timer {
   left: Micros;
   total: Micros;
-  /** The longest timeout that a manager can draw. */
+  /** The longest timeout that a manager can pick at random. */
   longest?: Micros;
 }
 

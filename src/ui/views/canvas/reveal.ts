@@ -19,7 +19,7 @@ export function reveal(scroller: HTMLElement, areas: readonly DOMRect[]): void {
   );
 }
 
-/** Of something that is too long, the start is shown. */
+/** Returns how far to scroll along one axis to show a span. If the span is too long, its start is shown. */
 function shift(start: number, length: number, room: number): number {
   const margin = Math.max(0, Math.min(MARGIN, (room - length) / 2));
   return Math.min(start - margin, Math.max(0, start + length + margin - room));

@@ -1,4 +1,4 @@
-/** Shows that a picture continues below its container. Phones draw no scrollbar, and elsewhere it is easy to miss. */
+/** Shows that a view continues below its container. Phones draw no scrollbar, and elsewhere it is easy to miss. */
 import { ChevronsDown } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
 
@@ -8,8 +8,8 @@ const SLACK = 4;
 const FAR = '100000px';
 
 /**
- * Must follow the picture, as a child of the scrolling element. It takes no room. `inset`: the height of a bar that covers
- * the lower edge. `isAtSide` keeps it clear of controls in the middle.
+ * Must follow the content, as a child of the scrolling element. It takes no space. `inset`: the height of a bar that
+ * covers the lower edge. `isAtSide` keeps it clear of controls in the middle.
  */
 export function ScrollCue({ inset = 0, isAtSide = false }: { inset?: number; isAtSide?: boolean }): JSX.Element {
   const end = useRef<HTMLDivElement>(null);

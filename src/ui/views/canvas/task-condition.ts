@@ -1,6 +1,6 @@
 /**
- * The one condition of a task, for every view, the slots, the inspector and the map. It says what is true: where the managers' record
- * and the node's container disagree, the container decides, and the record becomes the `belief`.
+ * Computes a task's actual condition for every view and the inspector. Where the managers' record and the node's
+ * container disagree, the container decides, and the record becomes the `belief`.
  */
 import { t } from '@lingui/core/macro';
 import { isOutOfContact, isUnreachable, stopCause } from '../../../diagnosis/facts/actual-state.ts';
@@ -10,8 +10,8 @@ import { machineNamed, nodeWithId, splitRef, taskWithId } from '../../state/rows
 import { hasEnded, isUnplaceable, isWantedDown, type PreviewedTask } from './task-states.ts';
 
 /**
- * `stranded` still runs, although the managers have given it up. `unconfirmed` is on an unreachable or Down node of a watched swarm.
- * `comes` and `goes` belong to the preview of a command.
+ * Selects how a task is drawn. `stranded` still runs, although the managers have given it up. `unconfirmed` is on an
+ * unreachable or Down node of a watched (real) swarm. A previewed command would add (`comes`) or stop (`goes`) it.
  */
 export type TaskLook =
   | 'pending'
@@ -29,9 +29,9 @@ export type TaskLook =
 
 export interface TaskCondition {
   look: TaskLook;
-  /** Wordings of what is true, longest first. */
+  /** Alternative texts for its state, longest first. */
   states: string[];
-  /** It simply runs, which needs no word. */
+  /** It runs normally, so views need not show a text. */
   isPlain?: boolean;
   /** The managers' view, as a sentence. Absent while it matches the actual state. */
   belief?: string;
@@ -48,7 +48,7 @@ export function taskCondition(task: TaskView, snapshot: Snapshot): TaskCondition
   return isOnlyListed ? { ...truth, belief: t`The managers still list it as Running.` } : truth;
 }
 
-/** For a view that knows a task or a container only by its ref and its host. Its rows may be gone, or no manager may list it. */
+/** Like `taskCondition`, by ref and host. The task or container may be gone, or no manager may list it. */
 export function conditionOn(host: string, ref: ObjectRef, snapshot: Snapshot): TaskCondition {
   const { id } = splitRef(ref);
   const machine = machineNamed(snapshot, host);
@@ -60,7 +60,7 @@ export function conditionOn(host: string, ref: ObjectRef, snapshot: Snapshot): T
 
 export const hasStopped = ({ look }: TaskCondition): boolean => look === 'failed' || look === 'ended';
 
-/** Returns the shortest word for a task that neither runs as it should nor is on its way to that. Otherwise it is empty. */
+/** Returns a short text for a task that is not pending, starting or running normally, and otherwise ''. */
 export const troubleWord = ({ look, states }: TaskCondition): string =>
   look === 'running' || look === 'pending' || look === 'starting' ? '' : states.at(look === 'stranded' ? 0 : -1)!;
 
@@ -108,7 +108,7 @@ function hostedCondition(
   return agentCondition(task, machine, container);
 }
 
-/** An order counts only once the node's agent has received it. */
+/** The condition on a healthy node. A new desired state counts only once the node's agent has received it. */
 function agentCondition(task: TaskView, machine: MachineView, container: ContainerView | undefined): TaskCondition {
   const desiredState = machine.known === 'node' ? task.desiredState : (machine.desiredStates?.[task.id] ?? 'running');
   if (isWantedDown(container?.stopping ? task : { ...task, desiredState })) return is('stopping', t`Stopping`);
@@ -130,7 +130,7 @@ function replacement(task: TaskView, snapshot: Snapshot): string[] {
   return successor.state === 'running' ? [t`Replaced on ${replacedOn}`, t`Replaced`] : [t`New task on ${replacedOn}`];
 }
 
-/** The condition of a container whose processes exist. A watched swarm shows none, so there the task's state has to do. */
+/** The condition of a live container. A watched swarm shows none, so its running tasks pass undefined. */
 export function liveCondition(container: ContainerView | undefined): TaskCondition {
   if (container?.state === 'paused') return is('paused', t`Paused`);
   switch (container?.health) {

@@ -1,4 +1,4 @@
-/** Tells which tasks have ended, and how long they stay in the picture. The states are SwarmKit's, and they only move forward. */
+/** Decides which tasks have ended, and how long the views still show them. The states are SwarmKit's. */
 import type { Micros } from '../../../protocol/events.ts';
 import type { TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
 import { isAbandoned } from '../../../protocol/task-slot.ts';

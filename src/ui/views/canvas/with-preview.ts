@@ -1,4 +1,4 @@
-/** Adds a command's preview to a snapshot: tasks that would stop or start are marked, for the views to draw as outlines. */
+/** Adds a command's preview to a snapshot: it marks the tasks that would stop (`goes`) or start (`comes`). */
 import type { Preview } from '../../../protocol/preview.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { PreviewedTask } from './task-states.ts';

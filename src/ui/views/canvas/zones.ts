@@ -6,20 +6,20 @@ import { nodeOfMachine } from '../../state/rows.ts';
 import { runningOn } from '../../state/running-count.ts';
 
 export interface Zone {
-  /** `rack=a`, and `a` alone. */
+  /** `name` is the whole label, such as `rack=a`, and `value` is `a` alone. */
   name: string;
   value: string;
   hosts: string[];
   /** Those of `hosts` that have power. */
   powered: string[];
-  /** Wordings of its totals, longest first. */
+  /** Alternative texts for its counts of nodes and tasks, longest first. */
   totals: string[];
 }
 
 export const labelKeys = ({ nodes }: Snapshot): string[] =>
   [...new Set(nodes.flatMap(({ labels }) => Object.keys(labels)))].sort();
 
-/** `asked` is a label's key, or empty for the first, and then optionally the service whose tasks count. Nodes without the label are in no zone. */
+/** `selector` is `[LABEL_KEY][ SERVICE]`, by default the first key and all tasks. Unlabelled nodes are in no zone. */
 export function zonesOf(snapshot: Snapshot, asked: string): Zone[] {
   const [named, service] = asked.split(' ');
   const key = named || labelKeys(snapshot)[0];

@@ -1,4 +1,4 @@
-/** Backends in round-robin order, each in the look of its task's tile. */
+/** Lists a load balancer's backends in round-robin order, each in the colours of its service. */
 import { plural, t } from '@lingui/core/macro';
 import { Hourglass, Minus, Plus, X } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
@@ -10,9 +10,10 @@ import type { Call } from './calls.ts';
 import { useServiceHue } from './service-hue.ts';
 import './backends.css';
 
+/** Up to this many connections are drawn as dots; more are shown as a number. */
 const MOST_DOTS = 4;
 
-/** Keeps the order, and as many rows as fit into `room`. Removed ones go first; those at the pointer or with news go last. */
+/** Returns the rows that fit, in order. Removed backends are dropped first, and the latest and next pick last. */
 export function fitting(rows: readonly Backend[], room: number, sizeOf: (row: Backend) => number = () => 1): Backend[] {
   const rank = ({ state, isLast, isNext, gossip, calls }: Backend): number =>
     state === 'removed'
@@ -129,7 +130,7 @@ function Tally({ sent, failed = 0, asDots }: Backend & { asDots: boolean }): JSX
 export const callMarksWidth = (calls: readonly Call[]): number =>
   calls.reduce((sum, { number, hasFailed }) => sum + (number > 9 ? 33 : 25) + (hasFailed ? 11 : 0), 0);
 
-/** Numbers the user's requests to one task. */
+/** Shows a numbered badge for each request of the user that went to one task. */
 export function CallMarks({ calls }: { calls: readonly Call[] }): JSX.Element[] {
   return calls.map(({ flow, number, hasFailed }) => {
     const label = hasFailed ? t`Your request ${number} failed` : t`Your request ${number}`;

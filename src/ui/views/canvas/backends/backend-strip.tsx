@@ -1,4 +1,4 @@
-/** One node's load balancer as a strip under the nodes. Its frame holds the list; tasks that are not listed stand beside it. */
+/** Shows one node's load balancer as a strip under the nodes: its backends in a frame, other tasks beside it. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useMemo } from 'react';
@@ -17,13 +17,15 @@ import { isNarrowStrip, stripHeight } from './strip-size.ts';
 import type { ListId } from './subject.ts';
 
 const REFRESH_MS = 150;
-/** The frame's border and padding, and the counts of the rows that do not fit. */
+/** The pixels taken by the frame's border and padding, and by the counts of the rows that do not fit. */
 const FRAME = 64;
 
-export const addressText = ({ ports, virtualIp }: BalancerView): string =>
-  ports[0]
-    ? `:${ports[0].published}${ports.length > 2 ? ` +${ports.length - 1}` : ports[1] ? ` :${ports[1].published}` : ''}`
-    : `VIP ${virtualIp}`;
+export const addressText = ({ ports, virtualIp }: BalancerView): string => {
+  const [first, second] = ports;
+  if (!first) return `VIP ${virtualIp}`;
+  if (ports.length > 2) return `:${first.published} +${ports.length - 1}`;
+  return second ? `:${first.published} :${second.published}` : `:${first.published}`;
+};
 
 interface Props {
   id: ListId;
@@ -98,14 +100,14 @@ function widthOf({ name, calls = [], gossip, note, sent = 0, failed }: Backend):
   return 24 + Math.max(38, name.length * 7.4 + callMarksWidth(calls), second);
 }
 
-/** A service without backends has no load balancer to name its ports. */
+/** Formats a service's first two published ports, for when it has no backends and so no load balancer. */
 const portsOf = (snapshot: Snapshot, id: string): string =>
   (serviceWithId(snapshot, id)?.ports ?? [])
     .slice(0, 2)
     .map(({ published }) => `:${published}`)
     .join(' ');
 
-/** Renders again only when the list has changed. */
+/** Returns a load balancer's rows and address, and renders again only when they have changed. */
 export function useBackends({ name, service, machine, network }: ListId): { rows: Backend[]; address: string } {
   const read = useMemo(() => {
     const id = { name, service, machine, network };

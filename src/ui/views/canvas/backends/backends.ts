@@ -1,4 +1,4 @@
-/** Reads one node's list of backends for a service, with the tasks that stand outside it. */
+/** Builds the rows for one node's load balancer (IPVS) of a service: its backends, and the tasks that it lacks. */
 
 import { t } from '@lingui/core/macro';
 import type { EventOf, Micros, TraceEvent } from '../../../../protocol/events.ts';
@@ -17,15 +17,16 @@ import type { ListId } from './subject.ts';
 export interface Backend {
   task: string;
   name: string;
-  /** The last two are outside the list. */
+  /** `dead` is listed although its container is gone. `waiting` and `removed` are not in the load balancer. */
   state: 'serving' | 'stopping' | 'dead' | 'waiting' | 'removed';
   address?: string;
   note?: string;
   /** Says how the node has just learned of this row's change. */
   gossip?: { text: string; from?: string };
+  /** The round robin picked this backend last, or will pick it next. */
   isLast?: boolean;
   isNext?: boolean;
-  /** Includes the failed connections. */
+  /** The number of connections that it was sent, including the failed ones. */
   sent?: number;
   failed?: number;
   calls?: Call[];
@@ -81,7 +82,7 @@ function listedIn(
   });
 }
 
-/** The tasks of a global service have no slot, so their node tells them apart. */
+/** Returns the task's id and name. A task of a global service has no slot, so it is named after its node. */
 function identify(snapshot: Snapshot, container: string): Pick<Backend, 'task' | 'name'> {
   const task = container.slice(container.lastIndexOf('.') + 1);
   const name = withoutIds(container);
@@ -116,7 +117,10 @@ function newsOf(
     .filter(({ data, objects }) => data.what !== 'changed' && objects.includes(`network:${id.network}`));
 }
 
-/** A row is announced by its task's node, even if others relay it. The rows of a node that has failed or left go without a word from it. */
+/**
+ * Says how the node learned of a change. A task's own node announces it, even if others relay it. The backends of a
+ * node that has failed or left are removed without an announcement.
+ */
 function gossipOf(
   { data, cause }: EventOf<'gossip.endpoint'>,
   events: readonly TraceEvent[],

@@ -1,13 +1,14 @@
-/** The user's own requests that a load balancer has passed on. Their numbers tell them from the background traffic. */
+/** Finds and numbers the user's own requests that passed a load balancer, to tell them from background traffic. */
 import { cached } from '../../../../lib/cached.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { FlowView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 
 export interface Call {
+  /** The id of the traced connection. */
   flow: number;
   at: Micros;
-  /** Counts the calls to one service, from 1. */
+  /** Counts the requests to one service, from 1. */
   number: number;
   /** A `BalancerView.key`. */
   balancer: string;
@@ -18,7 +19,7 @@ export interface Call {
   isNested: boolean;
 }
 
-/** A connection that was held open also ends in the state `failed`, when it is closed during a request. */
+/** Returns true if the request failed. A kept-open connection that is closed mid-request does not count. */
 export const hasFailed = ({ state, outcome, serverError, isBadAnswer }: FlowView): boolean =>
   serverError !== undefined || isBadAnswer || (state === 'failed' && !outcome.startsWith('closed'));
 
@@ -27,7 +28,7 @@ const known = new WeakMap<readonly FlowView[], Call[]>();
 /** Oldest first. */
 export const callsOf = ({ network }: Snapshot): Call[] => (network ? cached(known, network.flows, findCalls) : []);
 
-/** Returns the latest calls. A success does not push out the last failure. */
+/** Returns the latest requests. A success does not push out the last failure. */
 export function latestCalls(calls: readonly Call[], most = 2): Call[] {
   const latest = calls.slice(-most);
   const failure = calls.findLast((call) => call.hasFailed);

@@ -1,4 +1,4 @@
-/** Keeps a service's colour while no manager lists the service, because its backends still answer. */
+/** Looks up a service's colour, and remembers it while no manager lists the service but its backends still answer. */
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';

@@ -1,20 +1,20 @@
-/** Finds the load balancer that a drawing's subject means: `[SERVICE [NODE [NETWORK_ID]]]`. */
+/** Converts between a load balancer and its "subject", the text `[SERVICE [NODE [NETWORK_ID]]]` that lessons use. */
 import type { BalancerView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { callsOf } from './calls.ts';
 
-/** Names a list even while it is empty, when the node has no IPVS service for it. */
+/** Identifies a load balancer, even while it has no backends and the node therefore has no IPVS service for it. */
 export type ListId = Pick<BalancerView, 'name' | 'service' | 'machine' | 'network'>;
 
 export const subjectOf = ({ name, machine, network }: Omit<ListId, 'service'>): string =>
   `${name} ${machine} ${network}`;
 
-/** With DNS round robin, tasks are registered although no node balances them. */
+/** Returns true if the service uses DNS round robin: its tasks are registered, but no node balances them. */
 export const isUnbalanced = ({ network }: Snapshot, service: string): boolean =>
   network?.endpoints.some((one) => one.service === service && one.binding === 'enabled') === true &&
   !network.balancers.some((one) => one.service === service);
 
-/** The latest typed request decides whatever the subject leaves open. Returns null if nothing matches. */
+/** Returns the subject's load balancer, or null. The user's latest request decides what the subject omits. */
 export function findList(snapshot: Snapshot, subject: string): ListId | null {
   if (!snapshot.network) return null;
   const { balancers, overlays } = snapshot.network;

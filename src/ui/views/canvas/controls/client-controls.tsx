@@ -1,4 +1,4 @@
-/** Chooses how many requests the clients send to the published ports. A watched swarm has no clients. */
+/** Controls for the simulated clients' request rate. A watched (real) swarm has no such clients. */
 import { t } from '@lingui/core/macro';
 import { ChevronDown } from 'lucide-react';
 import { type JSX, useMemo } from 'react';
@@ -33,7 +33,7 @@ export const visitorsHint = (): string => t`They use the application, and notice
 const MOVING_RATE =
   'pointer-events-none invisible absolute top-1.5 right-2.5 w-20 bg-card text-right leading-6 font-semibold [:is(:active,:focus-visible)+&]:visible';
 
-/** For the foot of the Clients card. */
+/** The slider and the rush hour button at the bottom of the Clients card. */
 export function ClientControls(): JSX.Element {
   return (
     <div data-control="clients" className="text-small">

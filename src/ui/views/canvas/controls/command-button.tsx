@@ -7,7 +7,6 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { showTerminal, useDock } from '../../../state/dock.ts';
 import { typeCommand } from '../../../state/terminal-sessions.ts';
 
-/** A command that a click types in the terminal. */
 export function CommandButton({ command }: { command: string }): JSX.Element {
   return (
     <button

@@ -1,4 +1,4 @@
-/** The buttons that begin and end a rush hour, and the reasons why one cannot begin. */
+/** The buttons that begin and end a rush hour: client traffic that deliberately overloads one service. */
 
 import { t } from '@lingui/core/macro';
 import { TrendingUp } from 'lucide-react';
@@ -22,7 +22,7 @@ import { singlePress } from '../../../components/single-press.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useShortNames } from '../task-names.ts';
 
-/** Acts at once, unless there is a service to choose or a reason to give. */
+/** Toggles the rush hour. It opens a popover instead if there is a service to choose or an obstacle to explain. */
 export function RushHourButton({ onDone, className }: { onDone?: () => void; className?: string }): JSX.Element {
   const isOn = useCluster(({ snapshot }) => rushHourIn(snapshot) !== undefined);
   const [anchor, setAnchor] = useState<Element | null>(null);
@@ -145,7 +145,7 @@ function planText(plan: RushPlan | RushObstacle): string {
   return t`${perSecond} req/s, assuming ${costMs} ms of CPU each`;
 }
 
-/** Is shown during a rush hour. */
+/** Shows the CPU time per request that the running rush hour assumes. */
 export function AssumedCost(): JSX.Element | null {
   const service = useCluster(({ snapshot }) => rushHourIn(snapshot)?.service);
   const costMs = useCluster(({ snapshot }) => {

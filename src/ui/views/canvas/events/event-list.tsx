@@ -1,4 +1,4 @@
-/** Lists of events, for the History and the inspector. An event leads to its causes. */
+/** Lists of events, for the History panel and the inspector. A click on an event shows its causes. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, type ReactNode, useCallback, useRef, useState } from 'react';
@@ -16,12 +16,12 @@ import { showRoutineEvents, useSidePanel } from '../../../state/side-panel.ts';
 import { type EventFilter, type EventRow, filterEvents } from './filter-events.ts';
 
 const REFRESH_MS = 250;
-/** More rows than fit, and cheap to lay out four times a second. */
+/** The initial row limit: more rows than fit, and cheap to lay out four times a second. */
 const FIRST_ROWS = 48;
 
 type Filter = Partial<Omit<EventFilter, 'showsRoutine'>>;
 
-/** For a flex column. Without props it shows every key event. */
+/** A scrolling list for use in a flex column. Without props it shows every event that is not routine. */
 export function EventList(filter: Filter): JSX.Element {
   return (
     <EventRegion name={t`List of events, newest first`} isSearch={Boolean(filter.text?.trim())}>
@@ -56,7 +56,7 @@ export function EventRegion(props: { name: string; isSearch?: boolean; children:
   );
 }
 
-/** A range and a search also list the events after the time shown, dimmed. */
+/** The rows that match a filter. A range or a search also lists events after the time shown, dimmed. */
 export function EventRows({ text = '', lane = 'all', objects, range }: Filter): JSX.Element {
   const key = JSON.stringify([objects, range]);
   const list = useRef<HTMLOListElement>(null);

@@ -19,7 +19,7 @@ export interface EventFilter {
   lane: EventLane | 'all';
   objects?: readonly ObjectRef[];
   range?: EventRange;
-  /** Also lists routine events, such as log commits, gossip and the connections that containers open. A search always does. */
+  /** Also lists routine events, such as log commits, gossip and containers' connections. A search always does. */
   showsRoutine?: boolean;
 }
 
@@ -32,7 +32,7 @@ export interface EventRow {
 /** A repetition folds into a row that is at most this many rows above it. */
 const FOLD_DISTANCE = 24;
 
-/** Returns the first `most` rows: of a range from its oldest event on, and otherwise from the newest back. */
+/** Returns up to `limit` rows: oldest first for a range, and otherwise newest first. */
 export function filterEvents(
   list: readonly TraceEvent[],
   filter: EventFilter,
@@ -70,12 +70,12 @@ const isWithin = (
   { after, upTo = Infinity, from = 0, until = Infinity }: EventRange,
 ): boolean => after < id && id <= upTo && from <= at && at < until;
 
-/** Traffic never pauses, so only failed requests count as news. */
+/** Returns true if the event is hidden by default. Traffic never pauses, so only its failures are shown. */
 function isRoutine(event: TraceEvent): boolean {
   return !isKeyEvent(event) || (event.kind.startsWith('packet.') && event.kind !== 'packet.failed');
 }
 
-/** Gossip tells every node the same news, which is one row. */
+/** Events with the same key share a row, such as one piece of gossip that reaches every node. */
 function foldKey({ kind, data }: TraceEvent, sentence: string): string {
   if (kind === 'gossip.endpoint' && !data.own) return [kind, data.name, data.what, data.address].join(' ');
   return 'before' in data && kind !== 'packet.hop' ? `${kind} ${data.machine}` : sentence;

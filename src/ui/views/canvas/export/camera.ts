@@ -1,6 +1,6 @@
 /**
- * Draws the frames of a clip, with the clock below them. From one frame to the next, mostly just marks and timers
- * move. So the rest is rendered only when its markup has changed, and each look of a mark only once.
+ * Draws the frames of an exported video clip. Mostly just sprites (messages, requests) and timers move, so the backdrop
+ * is rendered only when its markup has changed, and each distinct sprite only once.
  */
 import type { Size } from '../element-size.ts';
 import { CLOCK_SHARE, drawClockLine } from './clock-line.ts';
@@ -9,7 +9,7 @@ import { markupOf, pageSheets, type Renderer } from './markup-image.ts';
 import { drawTimerArc, TIMER_ARCS } from './timer-arc.ts';
 
 const SPRITES = '[data-marks] > div';
-/** Room around a sprite's box for its outline and shadow. */
+/** The pixels around a sprite's box for its outline and shadow. */
 const SPRITE_MARGIN = 16;
 const CENTRED = { left: '50%', top: '50%', translate: '-50% -50%', transform: 'none' };
 

@@ -23,7 +23,7 @@ export interface Clip {
 }
 
 export const FRAME_MS = 40;
-/** All slide programs play the first, H.264. */
+/** In order of preference. All presentation programs play the first, H.264. */
 const CODECS: VideoCodec[] = ['avc', 'vp9', 'av1'];
 const MP4_PIXELS = 1280;
 const GIF_PIXELS = 960;
@@ -89,7 +89,7 @@ function openGif(size: Size): Clip {
   };
 }
 
-/** The most frequent colours stay exact, or a mark would leave a track of nearly the background's colour. */
+/** Reduces pixels to a palette. The most frequent colours stay exact, or a moving dot would leave a faint track. */
 function withPalette(pixels: Uint32Array): { colours: number[][]; indexes: Uint8Array } {
   if (pixels.length === 0) return { colours: [], indexes: new Uint8Array() };
   const counts = new Map<number, number>();

@@ -1,4 +1,4 @@
-/** The line below each frame of a clip: the cluster's clock, and how it runs if that is not at its real speed. */
+/** Draws the line below each frame of an exported clip: the simulated time, and the speed unless it is ×1. */
 import { t } from '@lingui/core/macro';
 import type { TimeState } from '../../../../protocol/worker-messages.ts';
 import { fontMono, fontUi, palettes } from '../../../look/palette.ts';

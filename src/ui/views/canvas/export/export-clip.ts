@@ -1,6 +1,6 @@
 /**
- * The one exporter of clips. While time is paused, it steps the playhead by a frame, waits until the page shows that
- * moment, and renders it. A slow machine therefore takes longer, but makes the same clip.
+ * Exports a video clip. While time is paused, it steps the playhead by a frame, waits until the page shows that time,
+ * and renders it. A slow machine therefore takes longer, but makes the same clip.
  */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../../protocol/events.ts';
@@ -13,9 +13,12 @@ import { Camera, frameSize } from './camera.ts';
 import { FRAME_MS, openClip } from './clip-encoder.ts';
 
 export interface ClipWriter {
-  /** Adds what playing would show from the playhead up to `until`. In a followed request, that is a time of its story. After two minutes of the clip, it ends short of that. */
+  /**
+   * Records from the playhead up to `until`, for at most two minutes. While a request is replayed step by step, `until`
+   * is on that replay's clock.
+   */
   play(until: Micros, onFrame?: (at: Micros) => void): Promise<void>;
-  /** Adds the moment that is shown as a still, for long enough to read it. */
+  /** Holds the current frame for long enough to read it. */
   rest(): Promise<void>;
 }
 

@@ -1,10 +1,10 @@
-/** Frames every exported picture and clip: the view under its caption, or under a scene's band, without controls. */
+/** Selects the part of the page that exported images and clips show: the view and its caption, without controls. */
 import { t } from '@lingui/core/macro';
 import { markupOf, openRenderer, type Renderer } from './markup-image.ts';
 
 /**
- * Controls keep their room, so that the picture is laid out as on the page. The classes are those of `Button`. A button
- * with `data-fact` has a label that the picture needs, such as a service's image, and becomes plain text.
+ * CSS that hides controls but keeps their space, so that the layout is as on the page. The classes are those of
+ * `Button`. A button with `data-fact` has a label that the image needs, and becomes plain text.
  */
 const NO_CONTROLS = `
   button:is(.inline-flex.rounded-control, [data-control]):not([data-fact]), [data-fact] > .lucide,

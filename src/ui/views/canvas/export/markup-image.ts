@@ -1,20 +1,20 @@
 /**
- * Turns a part of the page into an image: an SVG with the part's markup and the page's style sheets. Screenshot libraries
- * copy every element's computed style instead, which is several times too slow for the frames of a clip.
+ * Turns a part of the page into an image: an SVG with the part's markup and the page's style sheets. Screenshot
+ * libraries copy every element's computed style instead, which is several times too slow for the frames of a clip.
  */
 
 import { escapeHtml } from '../../../../lib/escape-html.ts';
 import type { Size } from '../element-size.ts';
 import { embeddedFontCss } from './embedded-fonts.ts';
 
-/** The terminal's own sheets are large, and an export that shows it has them in its markup. */
+/** Returns the page's style sheets, except the terminal's: they are large, and are part of its markup. */
 export const pageSheets = (): CSSStyleSheet[] =>
   [...document.styleSheets].filter(
     ({ href, ownerNode }) =>
       (href === null || href.startsWith(location.origin)) && !ownerNode?.parentElement?.closest('.xterm'),
   );
 
-/** A rule's `cssText` would lose a shorthand that has a variable and is partly overridden. */
+/** Returns a sheet's source. A rule's `cssText` would lose a partly overridden shorthand that has a variable. */
 async function sourceOf({ href, ownerNode }: CSSStyleSheet): Promise<string> {
   if (href === null) return ownerNode?.textContent ?? '';
   const response = await fetch(href);
@@ -23,7 +23,7 @@ async function sourceOf({ href, ownerNode }: CSSStyleSheet): Promise<string> {
 }
 
 const WINDOW_QUERY = /(?<!\\)@media([^{]*(?:width|height|pointer)[^{]*)/g;
-/** Only in declarations, because a class name can have such a length too. */
+/** Matches `vw` and `vh` lengths, but only in declarations, because a class name can contain one too. */
 const WINDOW_LENGTH = /(?<=[\s:(,])([\d.]+)[dsl]?v([wh])\b(?=[^{}]*})/g;
 
 /** Resolves what depends on the window, so that the image keeps its layout at any size and on any device. */
@@ -66,7 +66,7 @@ const body = (markup: string): string => `<foreignObject width="100%" height="10
 
 const NOT_XML = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
-/** Returns the markup of an element that `place` positions in the image, without the descendants that match `omitted`. */
+/** Returns an element's markup, styled with `position` and without the descendants that match `omitted`. */
 export function markupOf(element: HTMLElement, place: Partial<CSSStyleDeclaration>, omitted?: string): string {
   let copy = copyOf(element);
   if (omitted) for (const one of copy.querySelectorAll(omitted)) one.remove();
@@ -81,7 +81,7 @@ export function markupOf(element: HTMLElement, place: Partial<CSSStyleDeclaratio
   return new XMLSerializer().serializeToString(copy).replace(NOT_XML, '');
 }
 
-/** Also copies what markup does not hold: the pixels of canvases, chosen options, ticks, scroll positions and animations. */
+/** Clones an element with what markup lacks: canvas pixels, form state, scroll positions and animations. */
 function copyOf(element: HTMLElement): HTMLElement {
   const root = element.cloneNode(true) as HTMLElement;
   const copies = root.querySelectorAll<HTMLElement>('*');

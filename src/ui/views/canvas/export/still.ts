@@ -1,4 +1,4 @@
-/** Makes a picture of the current view, whether it is drawn as elements, on canvases or both. */
+/** Exports the current view as a PNG or SVG image, whether it is drawn as elements, on canvases or both. */
 import { t } from '@lingui/core/macro';
 import type { Size } from '../element-size.ts';
 import { frameMarkup, openFrameRenderer, stage, viewArea } from './frame.ts';
@@ -7,7 +7,7 @@ import { frameMarkup, openFrameRenderer, stage, viewArea } from './frame.ts';
 const BITMAP_WAIT_MS = 250;
 const UNSCROLLED = '#stage { transform: none !important }';
 
-/** In a low window the stage scrolls. A picture has all of it. */
+/** Returns the markup and size of the image, including what a low window has scrolled out of sight. */
 function markupAndSize(part: HTMLElement): [string, Size] {
   const extraHeight = part === stage() ? 0 : stage().offsetHeight - stage().parentElement!.offsetHeight;
   const { width, height } = part.getBoundingClientRect();

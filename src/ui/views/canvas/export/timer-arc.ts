@@ -1,4 +1,4 @@
-/** Draws the arc of an election timer straight on a frame, because it changes several times a second. */
+/** Draws an election timer's arc directly on a clip's frame, because it changes too often to render as markup. */
 
 /** A circle in the middle of a square SVG, whose one dash begins at the top. */
 export const TIMER_ARCS = 'circle[data-timer-arc]';

@@ -1,4 +1,7 @@
-/** Draws each goal flag on the top edge of its service, or of its node on the map. The cards' flags go through their label pass. */
+/**
+ * Flags what an exercise's goal still lacks, above each service, and above each node on the large cluster's map. Node
+ * cards place their own flags, with `placeLabels`.
+ */
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';

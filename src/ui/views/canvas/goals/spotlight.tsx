@@ -8,7 +8,7 @@ import { namedObject } from '../../../state/named-object.ts';
 import { useSpotlight } from '../../../state/spotlight.ts';
 import { measureIn, objectElements, useObjectBoxes } from '../objects/object-boxes.ts';
 
-/** `container` keeps a page that scrolls at the step's text, in the browsers that know it. */
+/** `container` stops the page itself from scrolling away from the lesson's text, where browsers support it. */
 const WITHIN_PICTURE = { block: 'nearest', inline: 'nearest', container: 'nearest' } as const;
 
 export default function Spotlight(): JSX.Element | null {

@@ -1,15 +1,15 @@
-/** Places the labels of a picture in one pass. Each takes the first of its places that is still free, or is left out. */
+/** Places a view's labels without overlaps. Each takes its first candidate box that is still free, or is left out. */
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 
 export interface Obstacle extends Box {
-  /** The object's name. Only a label that is about it may lie on it. */
+  /** The object's name. Only a label that lists it in `about` may cover it. */
   of?: string;
 }
 
 export interface Label<Place extends Box = Box> {
   /** Higher ones choose first, and equal ones in their order. */
   priority: number;
-  /** Best first. A place may carry more than its box, such as a shorter wording. */
+  /** The candidate boxes, best first. Each may carry more data, such as a shorter text. */
   places: Iterable<Place>;
   about?: readonly string[];
 }
@@ -39,14 +39,14 @@ export function placeLabels<Place extends Box>(
 
 const STEP = 4;
 
-/** Yields `place`, and then its copies up to `reachX` and `reachY` pixels away, nearest first. */
+/** Yields the box, and then its copies up to `reachX` and `reachY` pixels away, nearest first. */
 export function* around<Place extends Box>(place: Place, reachX: number, reachY = 0): Generator<Place> {
   yield place;
   for (const { x, y } of shiftsUpTo(Math.floor(reachX / STEP), Math.floor(reachY / STEP)))
     yield { ...place, x: place.x + x, y: place.y + y };
 }
 
-/** A travelling label asks for the same shifts on every tick. */
+/** A cache, because a moving label asks for the same shifts on every tick. */
 const knownShifts = new Map<string, Point[]>();
 
 function shiftsUpTo(stepsX: number, stepsY: number): Point[] {
@@ -59,7 +59,7 @@ function shiftsUpTo(stepsX: number, stepsY: number): Point[] {
   return knownShifts.get(key)!;
 }
 
-/** Moves a place by as little as it takes to lie within `bounds`. */
+/** Moves a box by as little as it takes to lie within `bounds`. */
 export const within = <Place extends Box>(place: Place, bounds: Box): Place => ({
   ...place,
   x: Math.max(bounds.x, Math.min(place.x, bounds.x + bounds.w - place.w)),

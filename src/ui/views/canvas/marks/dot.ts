@@ -1,11 +1,11 @@
-/** The sprite of a mark without a label: a dot or, with reduced motion, a still arrow that points along its line. */
+/** The sprite of an unlabelled message or request: a dot or, with reduced motion, a static arrow along its route. */
 import { lengthOf, type Polyline, pointAlong } from '../geometry.ts';
 import type { Mark } from './mark.ts';
 import { type Moment, placed, type Shape, type Sprite } from './sprite.ts';
 
 export const CENTRED = 'absolute top-0 left-0 -translate-1/2';
 
-/** An arrow that points right, in percent from its centre. */
+/** The [x, y] corners of an arrow that points right, in percent from its centre. */
 const ARROW = [
   [50, 0],
   [-35, 35],

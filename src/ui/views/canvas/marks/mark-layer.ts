@@ -1,6 +1,6 @@
 /**
- * The one driver of travelling marks. It asks its view for the frame at the playhead, and keeps one element for each
- * sprite and trail, outside React. While time plays, browser animations move them between two ticks.
+ * Animates the messages and requests ("marks") that travel across a view. It asks the view for the current frame, and
+ * keeps one element per sprite and trail, outside React. Between two ticks, browser animations move them.
  */
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { Micros } from '../../../../protocol/events.ts';
@@ -16,7 +16,7 @@ import type { MarkFrame, Moment, Shape, Sprite, Trail } from './sprite.ts';
 
 type Compose = (moment: Moment) => MarkFrame;
 
-/** Draws the frames of a pure `compose` into two containers. It must keep its identity while the routes stay the same. */
+/** Draws the frames of `compose` into two containers. Pass a pure function, memoised while the routes stay the same. */
 export function useMarkLayer(
   compose: Compose,
   sprites: RefObject<HTMLElement | null>,
@@ -33,7 +33,7 @@ export function useMarkLayer(
 
 interface Drawing {
   element: HTMLElement | SVGElement;
-  /** Describes all that has been written to the element. */
+  /** Summarises all that has been written to the element, so that unchanged writes are skipped. */
   look: string;
   animation: VirtualAnimation | null;
 }
@@ -47,7 +47,7 @@ const FADING = [
 class MarkLayer {
   readonly #sprites: HTMLElement;
   readonly #trails: SVGElement | null;
-  readonly #stops: (() => void)[];
+  readonly #unsubscribers: (() => void)[];
   #drawings = new Map<string, Drawing>();
   #compose: Compose | null = null;
   #isStill = false;
@@ -55,7 +55,7 @@ class MarkLayer {
   constructor(sprites: HTMLElement, trails: SVGElement | null) {
     this.#sprites = sprites;
     this.#trails = trails;
-    this.#stops = [
+    this.#unsubscribers = [
       onTick(this.#draw),
       useCluster.subscribe(({ snapshot, time }, before) => {
         // Routine traffic waits for the next tick. A frame of its own would cost as much again.
@@ -72,7 +72,7 @@ class MarkLayer {
   }
 
   dispose(): void {
-    for (const stop of this.#stops) stop();
+    for (const unsubscribe of this.#unsubscribers) unsubscribe();
     for (const drawing of this.#drawings.values()) remove(drawing);
   }
 
@@ -125,7 +125,7 @@ function drawTrail(drawing: Drawing, trail: Trail, now: Micros, isPlaying: boole
   if (fades && !isPlaying) element.style.opacity = (1 - elapsedShare(fades, now)).toFixed(2);
 }
 
-/** Returns false if the element already looks so. */
+/** Applies a shape's class, style and data to its element. Returns false if nothing had changed. */
 function restyle(drawing: Drawing, { className, data = {}, style = '' }: Shape, content: string): boolean {
   const look = `${className} ${Object.values(data)} ${style} ${content}`;
   if (look === drawing.look) return false;

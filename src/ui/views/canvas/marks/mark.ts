@@ -1,33 +1,33 @@
 /**
- * A mark is one thing that the picture shows for a message or a request, between two virtual times. Marks are a pure
- * function of a snapshot and the chosen speed, so a moment looks the same however it was reached. A view adds the routes.
+ * A mark is the moving dot or label that shows a message or request between two simulated ("virtual") times. Marks
+ * depend only on the snapshot and the speed, so seeking and playing look the same. Each view adds the routes.
  */
 import type { Micros } from '../../../../protocol/events.ts';
 import { trafficScale } from '../../../../protocol/highlight.ts';
 
 export interface Mark {
-  /** The same in all phases. */
+  /** Identifies the message or request, in all its phases. */
   key: string;
-  /** It `rests` where it failed or was answered. A `trail` is the fading way of a message that has arrived. */
+  /** It `rests` where it failed or was answered. A `trail` is the fading path of a message that has arrived. */
   phase: 'travels' | 'rests' | 'trail';
   since: Micros;
   until: Micros;
-  /** The shares of its route that it has covered at those two times. */
+  /** The fractions of its route, from 0 to 1, that it has covered at `since` and at `until`. */
   start: number;
   end: number;
   /** It stays at its end until a snapshot tells of its arrival, since the page's clock may run slightly ahead. */
   isPending?: boolean;
-  /** A rest follows this journey. */
+  /** A `rests` mark follows this one. */
   willRest?: boolean;
 }
 
-/** A lost message ends in the middle of its way, where a broken link has its cross. */
+/** The fraction of its route at which a lost message ends, which is where a broken link has its cross. */
 export const LOST_AT = 0.5;
 
 /** At higher speeds, routine traffic would only flicker. */
 export const showsRoutine = (speed: number): boolean => speed <= 50;
 
-/** Returns the virtual time for which routine traffic is shown, if that is to take `ms` on screen. */
+/** Converts `ms` on screen to the virtual time for which routine traffic is shown at this speed. */
 export const shownFor = (ms: number, speed: number): Micros => ms * 1000 * trafficScale(speed);
 
 export const marksAt = <One extends Mark>(marks: readonly One[], now: Micros): One[] =>
@@ -46,7 +46,7 @@ export function nextChange(marks: readonly Mark[], now: Micros): Micros {
   return Math.min(...times.filter((at) => at > now));
 }
 
-/** Keeps the first item of each lane in each interval of virtual time. The choice does not depend on what is on screen. */
+/** Keeps the first item of each lane in each interval of virtual time, regardless of what is on screen. */
 export function firstInEachInterval<Item>(
   items: readonly Item[],
   interval: Micros,

@@ -9,7 +9,7 @@ import { serviceWithId, taskName, taskWithId } from '../../../state/rows.ts';
 import { withoutStack } from '../short-names.ts';
 import { messageLabel } from './raft-message-label.ts';
 
-/** These travel between the leader and a node's agent. Each is also the name of its drawing. */
+/** The messages between the leader and a node's agent. A lesson can request each kind by this name. */
 const SESSION_KINDS = ['session', 'node-heartbeat', 'assignment', 'certificate'] as const;
 export type MessageKind = 'heartbeat' | 'entries' | 'vote' | (typeof SESSION_KINDS)[number];
 

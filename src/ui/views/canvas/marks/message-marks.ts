@@ -1,6 +1,7 @@
 /**
- * The marks of the messages between nodes. One that can carry a label is drawn where it really is, while auto speed slows
- * time for it, and leaves a trail. Routine ones take a fraction of a millisecond too, so their dots move by their age.
+ * Builds the marks (see `mark.ts`) of the messages between nodes. One that can carry a label is drawn at its true
+ * position, while auto speed slows time for it, and leaves a trail. Routine ones are too fast to see, so their dots
+ * travel for a fixed time on screen.
  */
 import type { Micros } from '../../../../protocol/events.ts';
 import { type Leg, legOf, type ShownMessages } from '../../../../protocol/highlight.ts';
@@ -10,7 +11,7 @@ import { dispatcherOf } from '../dispatcher-of.ts';
 import { firstInEachInterval, LOST_AT, type Mark, shownFor, showsRoutine } from './mark.ts';
 import { isOnSession, type MessageKind, type MessageLook, messageLook } from './message-looks.ts';
 
-/** `from` and `to` are the ends of its whole way. */
+/** `from` and `to` are the hosts at the ends of its whole route, even if a manager relays it. */
 export interface MessageMark extends Mark, MessageLook, Leg {
   message: MessageView;
   isRoutine: boolean;
@@ -30,7 +31,7 @@ const MAX_TRAILS = 6;
 /** Of hundreds of assignments that leave together, this many are drawn without a label. */
 const MAX_UNLABELLED = 12;
 
-/** Returns the marks from the snapshot's moment on, in the order of their messages within each phase. */
+/** Returns the marks from the snapshot's time on, in the order of their messages within each phase. */
 export function messageMarks(snapshot: Snapshot, speed: number, shown: Exclude<ShownMessages, 'none'>): MessageMark[] {
   const all = sightings(snapshot, speed, shown);
   const routine = firstInEachInterval(

@@ -1,4 +1,7 @@
-/** The marks of requests. A request's way is known only once it has ended, so it is retraced from then on, by its age. */
+/**
+ * Builds the marks (see `mark.ts`) of requests. A route is known only once its request has ended, so it is replayed
+ * from then on. A request is `typed` by the user, part of the clients' `load`, or `internal` between containers.
+ */
 import type { Micros } from '../../../../protocol/events.ts';
 import type { RequestView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
@@ -9,17 +12,17 @@ export interface RequestMark extends Mark {
   request: RequestView;
   isLabelled: boolean;
   hasFailed: boolean;
-  /** The service that it came too early for. Such a request does not count as failed. */
+  /** The service that was not ready yet. Such a request does not count as failed. */
   waitsFor?: string;
 }
 
 const TRAVEL_MS = 1400;
 const REST_MS = { answered: 800, typed: 2000, failed: 1100 } as const;
 const DOT_GAP_MS = 300;
-/** One of the clients' requests gets a label in each such interval, which is no multiple of their round of the nodes. */
+/** One client request gets a label per interval, which is no multiple of their cycle through the nodes. */
 const LABEL_GAP_MS = 2900;
 
-/** Returns a journey along a whole route that begins at `since`, and the rest at its end. */
+/** Returns a mark that travels a whole route from `since` on and, if `restMs` is set, one that stays at its end. */
 export function retraced(key: string, since: Micros, speed: number, restMs = 0, travelMs = TRAVEL_MS): Mark[] {
   const until = since + shownFor(travelMs, speed);
   const journey: Mark = { key, phase: 'travels', since, until, start: 0, end: 1, willRest: restMs > 0 };
@@ -36,11 +39,12 @@ function outcomeOf(request: RequestView, snapshot: Snapshot): Pick<RequestMark, 
   return early ? { hasFailed: false, waitsFor: early.target } : { hasFailed: hasFailed(request) };
 }
 
-/** `isCalmed`: something else is being shown, so the clients' requests get no label. */
+/** `hidesClientLabels` is set while something else needs the user's attention. */
 export function requestMarks(snapshot: Snapshot, speed: number, isCalmed: boolean): RequestMark[] {
   const { now, recentRequests = [], taskLoads = [] } = snapshot;
   const travel = shownFor(TRAVEL_MS, speed);
-  // A call ends before its cause does. So of a chain, only the first call is drawn, and those for the user's own request are left to its story.
+  // A nested call ends before its cause does. Only the first call of a chain is drawn, and those for the user's own
+  // request are left to its step-by-step replay.
   const isInnerCall = ({ origin, endedAt, id }: RequestView): boolean =>
     origin.kind === 'container' &&
     recentRequests.some(
@@ -77,7 +81,7 @@ export function requestMarks(snapshot: Snapshot, speed: number, isCalmed: boolea
   });
 }
 
-/** Returns the requests that end at this very moment, at rest, for a user who has gone there to see one. */
+/** Returns static marks for the requests that end exactly now, for a user who has jumped to one. */
 export function endingRequestMarks({ now, network }: Snapshot): RequestMark[] {
   const rest = { phase: 'rests', since: now, until: now + 1, start: 1, end: 1, isLabelled: true } as const;
   return (network?.requests ?? [])

@@ -1,4 +1,4 @@
-/** A view's marks at one moment, placed on its routes. Plain data, which `MarkLayer` puts on the page. */
+/** The data that a view gives `MarkLayer` for one frame: its marks (see `mark.ts`), positioned in pixels. */
 import type { Micros } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { Point } from '../../../state/geometry.ts';
@@ -7,7 +7,7 @@ import { type Mark, shareAt } from './mark.ts';
 
 export interface Moment {
   snapshot: Snapshot;
-  /** While time plays, this runs ahead of the snapshot's. */
+  /** The virtual time to draw. While time plays, it runs ahead of the snapshot's. */
   now: Micros;
   speed: number;
   /** The user prefers reduced motion. */

@@ -7,7 +7,7 @@ import type { ObjectShape } from './view-shapes.ts';
 
 const isPaint = (colour: string): boolean => /^rgb\(/.test(colour);
 const LABEL_SIZE = 14;
-/** A narrower shape travels without its name. */
+/** A narrower shape is animated without its name. */
 const MIN_LABELLED_WIDTH = 56;
 
 export function elementShapes(): ObjectShape[] {

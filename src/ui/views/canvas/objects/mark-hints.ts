@@ -1,4 +1,4 @@
-/** Finds the name of the mark at the pointer: a travelling one by its `data-flight`, and any other by its `data-hint`. */
+/** Finds the tooltip at the pointer: from `data-flight` for a moving message or request, and else from `data-hint`. */
 import { t } from '@lingui/core/macro';
 import type { HintFinder } from '../../../components/pointer-tooltip.tsx';
 import type { MessageKind } from '../marks/message-looks.ts';
@@ -17,7 +17,7 @@ const FLIGHTS: Record<string, string> = {
   packet: t`A packet of the request`,
 } satisfies Record<MessageKind, string> & Record<string, string>;
 
-/** A mark counts from this many pixels away. */
+/** The pointer hits an element from this many pixels away. */
 const REACH = 6;
 
 export const markHint: HintFinder = (target, at) => {

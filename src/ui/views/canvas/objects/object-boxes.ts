@@ -1,4 +1,7 @@
-/** Finds where objects are in the current view: elements by their `data-ref`, and whatever a canvas has registered. */
+/**
+ * Finds the boxes of nodes, tasks and other objects in `#stage`, the element that holds the current view. Elements are
+ * found by their `data-ref`; a view that paints on a canvas registers its shapes.
+ */
 import { useEffect, useState } from 'react';
 import { shallow } from 'zustand/shallow';
 import type { ObjectRef } from '../../../../protocol/events.ts';
@@ -49,7 +52,7 @@ export function objectBoxes(): ObjectBoxes {
 
 const MEASURE_INTERVAL_MS = 150;
 
-/** Calls the listener, a few times per second at most, whenever objects may have moved. Returns a function that stops it. */
+/** Calls the listener, throttled, whenever objects may have moved. Returns a function that stops it. */
 export function watchObjectBoxes(listener: (boxes: ObjectBoxes) => void): () => void {
   // Measuring waits for the frame, in which React has drawn the change.
   const report = new FrameTask(() => listener(objectBoxes()));
@@ -81,7 +84,7 @@ function isSame(a: ObjectBoxes, b: ObjectBoxes): boolean {
   return a.size === b.size && [...a].every(([ref, box]) => shallow(box, b.get(ref)));
 }
 
-/** Follows the boxes of the objects in the current view. It measures while mounted, so mount its user only when needed. */
+/** Returns the current view's object boxes. It measures while mounted, so mount its user only when needed. */
 export function useObjectBoxes(): ObjectBoxes {
   const [boxes, setBoxes] = useState<ObjectBoxes>(new Map());
   useEffect(() => watchObjectBoxes((next) => setBoxes((before) => (isSame(before, next) ? before : next))), []);

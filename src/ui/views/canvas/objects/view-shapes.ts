@@ -1,6 +1,6 @@
 /**
- * The shapes of nodes and tasks, which the transition between views moves from their old place to the new one. A view that paints on a
- * canvas registers its shapes here; those of other views are read from their elements.
+ * The shapes of nodes and tasks, which the transition between views moves from their old place to the new one. A view
+ * that paints on a canvas registers its shapes here; those of other views are read from their elements.
  */
 
 import type { ObjectRef } from '../../../../protocol/events.ts';
@@ -14,7 +14,7 @@ export interface ObjectShape {
   fill: string;
   edge: string;
   label: string;
-  /** The label's colour, size and position in the box. If `centred`, the position is the label's centre. */
+  /** `ink`, `size` and `at` are the label's colour, font size and position in the box. */
   ink: string;
   size: number;
   at: { x: number; y: number };

@@ -1,6 +1,6 @@
 /**
- * Explains a closed port or an unknown name. A request records only that its target was absent, so these sentences describe the present
- * state, and name no cause once that state has changed.
+ * Explains a closed port or an unknown name. A request records only that its target was absent, so these sentences
+ * describe the present state, and name no cause once that state has changed.
  */
 
 import { t } from '@lingui/core/macro';
@@ -74,7 +74,7 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
     : t`${service} is on ${serviceNetworks}, but ${client} is on ${clientNetworks}. Names resolve only within a shared network.`;
 }
 
-/** An overlay network that is not internal gives its containers an interface on the gateway bridge. */
+/** Returns true if all its networks are internal. Any other overlay adds an interface on the gateway bridge. */
 const isShutIn = ({ interfaces }: EndpointView): boolean =>
   interfaces.length > 0 && interfaces.every(({ kind }) => kind === 'overlay');
 

@@ -1,6 +1,7 @@
 /**
- * Places the label of a followed packet. It takes the best place near the packet's rest, and travels with the packet for as long
- * as it covers neither end of the way.
+ * Places the label of the packet in a replayed request. A grid search finds the cheapest offset from where the packet
+ * pauses. The label then moves with the packet for as long as it covers neither end of the route. Lengths are in
+ * pixels, and a "share" is a fraction of the route from 0 to 1.
  */
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import type { Size } from '../element-size.ts';
@@ -19,11 +20,11 @@ const GRID = 8;
 const REACH = { x: 30 * GRID, y: 20 * GRID } as const;
 /** The step's number stands out from the label's corner by this much. */
 const MARGIN = 10;
-/** The costs of a place, in pixels of distance from the packet. `line` is for hiding all of it. */
+/** Penalties for what the label covers, in pixels of distance from the packet. `line` is for hiding all of it. */
 const COST = { end: 10_000, obstacle: 70, line: 220, offLine: 60, corner: 50 } as const;
 const SAMPLES = 20;
 
-/** Returns a function from the packet's share of `line` to the label's box, and the point of the line that it belongs to. */
+/** Returns a function from the packet's share of `line` to the label's box and its anchor on the line. */
 export function labelCourse(
   line: Polyline,
   rest: number,

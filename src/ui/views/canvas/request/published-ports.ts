@@ -30,7 +30,7 @@ export function publishedPorts(snapshot: Snapshot, services: readonly ServiceVie
   return all.filter(({ port }, index) => all.findIndex((other) => other.port === port) === index);
 }
 
-/** The nodes' load balancers keep their ports without a manager. */
+/** Reads the ports from the nodes' load balancers, which keep them while no manager lists the services. */
 export function unlistedPorts(snapshot: Snapshot): PublishedPort[] {
   if (snapshot.services.length > 0 || !hasNoRunningManager(snapshot)) return [];
   return (snapshot.network?.balancers ?? []).flatMap(({ name, ports }) =>

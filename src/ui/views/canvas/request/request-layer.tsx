@@ -1,4 +1,7 @@
-/** Draws the followed request over a view: the numbered trail, and one labelled packet. The view supplies only the lines. */
+/**
+ * Draws the request that the user follows step by step over a view: a numbered trail of the earlier steps, and the
+ * current step's packet with its label. The view supplies only each step's line, in its own pixels.
+ */
 
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
@@ -32,11 +35,11 @@ import './request-layer.css';
 interface Props extends TrailSetting {
   followed: Followed;
   lineOf: LineOf;
-  /** Of the positioned element that the lines refer to. The label stays within it. */
+  /** The size of the positioned element that the lines refer to. The label stays within it. */
   size: Size;
   /** The sender and the receiver, which the label never covers. */
   ends?: readonly Box[];
-  /** The way on from a load balancer to the task that it picks. */
+  /** The line from a load balancer on to the task that it picks. */
   onward?: Polyline;
 }
 

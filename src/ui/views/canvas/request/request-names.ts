@@ -15,7 +15,7 @@ import { shortener } from '../task-names.ts';
 export const endName = ({ ref, name, machine }: RouteTask): string =>
   ref.startsWith('task:') && machine ? taskName(name, machine) : name;
 
-/** An earlier owner is named only while the address has none. `from` is the caller's node. */
+/** Formats an address with its owner or, if it has none now, its former one. `from` is the caller's node. */
 export function ownedAddress(snapshot: Snapshot, address: string, from: string | null): string {
   const owners = ownersOf(snapshot, address, from);
   return addressName(address, owners?.now ? { ...owners, before: null } : owners);
@@ -29,7 +29,7 @@ export const hostName = (snapshot: Snapshot, { origin, target }: Pick<FlowView, 
 export const placedName = ({ container, machine }: HopEnd, { services }: Snapshot): string =>
   onNode(shortener(services, 0)(withoutIds(container)), machine);
 
-/** Several tasks of one service are counted. */
+/** Lists proxies by name, and several tasks of one service by their number. */
 export function proxyList(proxies: readonly HopEnd[], { services }: Snapshot): string {
   const shorten = shortener(services, 0);
   return shortList(
@@ -40,7 +40,7 @@ export function proxyList(proxies: readonly HopEnd[], { services }: Snapshot): s
   );
 }
 
-/** `relay` ends with the container that answered. */
+/** Says which proxies a request went through. `relay` ends with the container that answered. */
 export function relayText(relay: readonly HopEnd[], snapshot: Snapshot): string {
   const proxies = shortList(relay.slice(0, -1).map((one) => placedName(one, snapshot)));
   return plural(relay.length - 1, {

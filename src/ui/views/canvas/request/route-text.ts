@@ -1,4 +1,7 @@
-/** Says in a sentence where a request went, or why it failed. */
+/**
+ * Says in a sentence where a request went, or why it failed. A `flow` is one traced connection, a `hop` is one stage
+ * that its packet passed (`room` names the stage), and a `Route` summarises a flow.
+ */
 
 import { t } from '@lingui/core/macro';
 import { ownersOf } from '../../../../diagnosis/facts/address-owners.ts';
@@ -69,7 +72,7 @@ const messagesOf = ({ hops, target }: FlowView): number =>
     ? hops.filter(({ way, room, result }) => way === 'out' && room === 'app' && result !== 'dropped').length
     : 0;
 
-/** Labels both ends of a path: a connection that carries several messages, or else the caller's address before and behind a published port. */
+/** Labels both ends of a path: with its message count, or the source address on each side of a published port. */
 export function endNotes({ flow, via, attempt, delivery }: Route): { client: string; task: string } | null {
   const messages = messagesOf(flow);
   const count = messages > MOST_MESSAGES ? `${MOST_MESSAGES}+` : messages;
@@ -201,7 +204,7 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
 
 const apartText = (host: string): string => t`The client shared no network with ${host}.`;
 
-/** A request stays on the page after its fault is repaired, so a fault that is not known to last is dated. */
+/** Explains a drop, prefixed with "At that time" unless the fault is known to persist. */
 export function causeText(snapshot: Snapshot, detail: DropDetail): string {
   const failure = dropDetailText(detail);
   return stillHolds(snapshot, detail) ? failure : t`At that time: ${failure}`;

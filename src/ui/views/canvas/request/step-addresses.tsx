@@ -1,4 +1,4 @@
-/** A packet's addresses before and after a step of its story. */
+/** Shows a packet's addresses before and after one step of a replayed request. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { RequestStep } from '../../../../protocol/request-story.ts';

@@ -1,4 +1,8 @@
-/** The caption of each step of a followed request. */
+/**
+ * Writes the caption for each step of a request that the user follows. `Followed` holds the current `step`, its
+ * `exchange` (one call and its reply) and the `story`: all steps and exchanges, the user's own request being exchange
+ * 0.
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
@@ -64,7 +68,7 @@ export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText
 const hasWaited = ({ story, exchange: { cause, began } }: Followed): boolean =>
   began.at > (story.exchanges[cause ?? 0]!.delivered?.at ?? began.at);
 
-/** A packet's label has less room than a caption, and the picture shows its node. */
+/** Names a sender or receiver for a caption, which has more space than the packet's label. */
 function nameOfPlace(place: Place, snapshot: Snapshot): string {
   const name = placeName(place, snapshot);
   return place.is === 'container' ? endName({ ...place, name }) : name;
@@ -176,7 +180,7 @@ function ruleText(written: string): string {
   return t`The proxy's rule \`${rule}\` has matched.`;
 }
 
-/** A list that only one service has ever used is its store, and no queue. */
+/** Returns true if another service uses the same server. A list that only one service uses is no queue. */
 function hasOtherCaller({ caller, server }: Exchange, { network }: Snapshot): boolean {
   const [own, store] = [caller, server].map((one) => one?.is === 'container' && (one.service ?? one.container));
   return (network?.connections ?? []).some(
@@ -192,7 +196,7 @@ function cpuText({ cpu }: Exchange): string {
     : t`It finds no queue, and takes ${computed} to compute.`;
 }
 
-/** Names the server whose CPU took most of an exchange's time. That may be one further back. */
+/** Names the server whose CPU took most of an exchange's time, which may be that of a nested call. */
 function delayText(exchanges: readonly Exchange[], index: number, snapshot: Snapshot): string {
   const follows = (at: number | null): boolean =>
     at === index || (at !== null && exchanges[at]!.kind === 'request' && follows(exchanges[at]!.cause));

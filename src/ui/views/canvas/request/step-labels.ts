@@ -1,4 +1,4 @@
-/** The short texts of a followed request: on its packet, and for its chapters. */
+/** The short texts of a request that the user follows step by step: on its packet, and on the timeline. */
 
 import { t } from '@lingui/core/macro';
 import { commandOf, failsHandshake, isProbe } from '../../../../diagnosis/requests/commands.ts';
@@ -44,7 +44,7 @@ export const isInferred = ({ cause, caller, flow: { target } }: Exchange, { infe
   caller.is === 'container' &&
   inferredCalls.some(({ from, host, port }) => from === caller.service && host === target.host && port === target.port);
 
-/** Values are left out, because they can be long or private. */
+/** Summarises a call, such as `SELECT … FROM votes`. Values are left out, because they can be long or private. */
 export function questionText(exchange: Exchange): string {
   const { protocol, port } = exchange.flow.target;
   if (protocol === 'icmp') return 'ping';
@@ -72,7 +72,7 @@ export interface PacketLabel {
   receiver: string;
   content: string;
   network: string;
-  /** Empty if it stays on its node. */
+  /** Describes the VXLAN tunnel. Empty if the packet stays on its node. */
   tunnel: string;
 }
 
@@ -133,7 +133,7 @@ function contentOf(step: RequestStep, exchange: Exchange, snapshot: Snapshot): s
   return isInferred(exchange, snapshot) ? t`inferred call` : questionText(exchange);
 }
 
-/** The whole label first, and then a shorter one. */
+/** Returns a step's label for the timeline, and a shorter alternative. */
 export function chapterLabels({ kind, way, receiver }: RequestStep, snapshot: Snapshot): [string, string] {
   const end = way.at(-1)!;
   const name = placeName(receiver ?? end, snapshot);

@@ -1,25 +1,30 @@
-/** What a view draws of a followed request, as a pure function of the story, its clock and the view's lines. */
+/**
+ * Computes where the packet and the step numbers of a followed request are drawn. Lines are in the view's pixels, `ms`
+ * is on the replay's clock, and a "share" is a fraction from 0 to 1.
+ */
 import type { RequestStep, RequestStory } from '../../../../protocol/request-story.ts';
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../geometry.ts';
 import { around } from '../labels/place-labels.ts';
 import { LOST_AT } from '../marks/mark.ts';
 
-/** Returns a step's way in a view: one point if the packet stands still, and none if the view does not show its places. */
+/** Returns a step's line in a view: one point if the packet stands still, none if the view omits its ends. */
 export type LineOf = (step: RequestStep) => Polyline;
 
 /** The share of a step for which the packet moves, before and after its rest in the middle. */
 const MOVING = 0.25;
 /** The side of a step's number with its margin, in pixels. */
 export const NUMBER_SIZE = 22;
+/** The positions along its line that a number tries, from the middle outwards. */
+const NUMBER_SHARES = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82];
 
 export const pointAt = (line: Polyline, share: number): Point => pointAlong(line, lengthOf(line) * share);
 
 export const boxAround = ({ x, y }: Point, w: number, h = w): Box => ({ x: x - w / 2, y: y - h / 2, w, h });
 
 /**
- * Returns how much of its line the packet has covered. It rests at the share `restAt`, where its label can be read. A packet
- * that is dropped gets no further.
+ * Returns how much of its line the packet has covered. It rests at the share `restAt`, where its label can be read. A
+ * packet that is dropped gets no further.
  */
 export function packetShare(step: RequestStep, ms: number, restAt = usualRest(step)): number {
   const { kind, startMs, endMs } = step;
@@ -51,10 +56,10 @@ export interface TrailSetting {
   numberAt?: (step: RequestStep) => Point | undefined;
 }
 
-/** An answer takes its question's way back, on which its number would stand out of order. */
+/** Returns true if the step gets a number. A reply retraces its request, where a number would be out of order. */
 export const hasNumber = ({ kind }: RequestStep): boolean => kind !== 'reply' && kind !== 'recap';
 
-/** Returns the numbered steps before `index`. A number moves along its line, or else beside it, to where it covers nothing. */
+/** Returns the numbered steps before `index`. Each number takes a free spot on its line, or else beside it. */
 export function trailOf(
   { steps }: RequestStory,
   index: number,
@@ -69,9 +74,7 @@ export function trailOf(
     if (line.length === 0) continue;
     const share = packetShare(step, step.endMs, restAt?.(step));
     const atEnd = step.kind === 'drop' || step.kind === 'balance' ? [1] : [];
-    const along = [...atEnd, 0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82].map((part) =>
-      boxAround(pointAt(line, share * part), NUMBER_SIZE),
-    );
+    const along = [...atEnd, ...NUMBER_SHARES].map((part) => boxAround(pointAt(line, share * part), NUMBER_SIZE));
     const given = numberAt?.(step);
     const isTaken = parts.some((part) => part.numberAt.x === given?.x && part.numberAt.y === given.y);
     const box =

@@ -1,4 +1,4 @@
-/** The caption after the user's own request: who answered and by which way, or for a loop the spread over the tasks. */
+/** The caption after a request that the user typed: who answered and how, or for a loop how often each task did. */
 
 import { plural, t } from '@lingui/core/macro';
 import { failsHandshake } from '../../../../diagnosis/requests/commands.ts';
@@ -17,7 +17,7 @@ import { handshakeText, lookupText, notHttpText } from './step-caption.ts';
 
 const MOST_NAMED = 6;
 
-/** Of a loop, a failed request has the most to tell. */
+/** Returns the request itself or, for a loop with failures, the last one that failed. */
 export const mostTelling = ({ ref, run }: TypedRequest): RequestRef =>
   (run.count >= LOOP_FROM && run.lastFailed) || ref;
 
@@ -89,7 +89,7 @@ function spreadText(run: TypedRequest['run'], snapshot: Snapshot): CaptionText {
   };
 }
 
-/** Behind a proxy, each request is balanced although the client keeps its connection. */
+/** Notes reused connections, except behind a proxy, which balances each request anyway. */
 function sharingText({ count, reused, relayed }: TypedRequest['run']): string {
   if (!reused || relayed) return '';
   return plural(count - reused, {

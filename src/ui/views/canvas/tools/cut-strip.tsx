@@ -22,7 +22,7 @@ export function restoreLinks(): void {
   if (snapshot) carryOut(restoreEffects(snapshot));
 }
 
-/** Returns true while a picture draws the walls of a partition, which then needs no strip. */
+/** Returns true while the view draws a partition's borders itself, which then needs no strip. */
 export const useHasWalls = create<boolean>(() => false);
 
 export const noteWalls = (hasWalls: boolean): void => useHasWalls.setState(hasWalls, true);

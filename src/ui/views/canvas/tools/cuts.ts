@@ -4,9 +4,9 @@ import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { linkText, type Partition, partitionsOf } from './partitions.ts';
 
 export interface Cuts {
-  /** More than one means that the cluster is partitioned. Disconnected nodes are left out, because they say so themselves. */
+  /** More than one means a partitioned cluster. Disconnected nodes are left out; their own status says so. */
   partitions: readonly Partition[];
-  /** Each node's partition, while there are several. */
+  /** The letter of each node's partition, by host name. Empty unless there are several. */
   letters: ReadonlyMap<string, string>;
   /** The affected links that the partitions do not account for. */
   odd: readonly OddLink[];

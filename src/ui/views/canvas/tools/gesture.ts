@@ -1,4 +1,7 @@
-/** Works out what a stroke over the current view would do, and does it when the pointer is released. */
+/**
+ * Works out what a pointer stroke would do, and does it on release: `scissors` partitions the network along it, and
+ * `lasso` selects the objects inside. Points are in the pixels of `#stage`.
+ */
 
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
@@ -15,7 +18,8 @@ import { isInside, sideOf, wholeStroke } from './stroke.ts';
 
 export type Gesture = { path: readonly Point[]; boxes: ObjectBoxes } & (
   | {
-      tool: 'scissors' /** The nodes on one side of the stroke. */;
+      tool: 'scissors';
+      /** The nodes on one side of the stroke. */
       side: readonly string[];
       partitions: readonly Partition[];
     }
@@ -51,7 +55,7 @@ export function gestureOf(tool: Tool, path: readonly Point[], boxes: ObjectBoxes
   return { tool, path, boxes, side, partitions };
 }
 
-/** Nodes that the view does not show stay with the larger side. */
+/** Returns the hosts on the stroke's smaller side. Those that the view does not show stay with the larger one. */
 function smallerSide(path: readonly Point[], boxes: ObjectBoxes, { machines }: Snapshot): string[] {
   const stroke = wholeStroke(path);
   const sides: [string[], string[]] = [[], []];

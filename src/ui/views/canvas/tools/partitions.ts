@@ -1,9 +1,9 @@
 /**
- * Works out the partitions that cut links create, and what each can do: only a majority of the managers can elect a leader and
- * commit (Raft paper, section 5.2). It also answers for cuts that are only being drawn.
+ * Works out the partitions that cut links create, and what each can do: only a majority of the managers can elect a
+ * leader and commit (Raft paper, section 5.2). It also answers for cuts that are only being drawn.
  */
 import { plural, t } from '@lingui/core/macro';
-import { raftBlockOf } from '../../../../protocol/reachability.ts';
+import { majorityOf, raftBlockOf } from '../../../../protocol/reachability.ts';
 import type { LinkView, MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 
 /** A group of nodes that can reach each other. */
@@ -11,6 +11,7 @@ export interface Partition {
   /** Also shown on the group's nodes. */
   letter: string;
   machines: readonly string[];
+  /** Says what this side can do, such as "2 of 3 managers: elects a new leader". */
   verdict: string;
   /** Shorter wordings of it, longest first. */
   briefly: readonly string[];
@@ -65,7 +66,7 @@ function cutPairs(links: readonly LinkView[]): AlsoCut {
   return (a, b) => cut.size > 0 && cut.has(`${a} ${b}`) && cut.has(`${b} ${a}`);
 }
 
-/** A side goes by the Raft group of its own managers, which is not the other side's once a new cluster has been forced. */
+/** Judges a side's quorum by its own managers' Raft group, which differs once a new cluster has been forced. */
 function verdictOf(
   { machines, quorum, links }: Topology,
   partition: ReadonlySet<string>,
@@ -91,7 +92,7 @@ function verdictOf(
   const members = own?.raft?.members ?? quorum.members.map(({ machine }) => machine);
   const leader = own?.isLeader ? own.name : quorum.leader;
   const total = members.length;
-  const needed = Math.floor(total / 2) + 1;
+  const needed = majorityOf(total);
   const present = running.filter(({ name }) => members.includes(name));
   if (present.length === 0) return noManager;
   // Raft is not relayed, so a manager counts only those that it reaches itself.
@@ -115,7 +116,7 @@ function verdictOf(
   return { verdict, briefly, hasQuorum: true };
 }
 
-/** Lists up to `most` names; a longer list is cut off with a count of the rest. */
+/** Lists up to `limit` names; a longer list is cut off with a count of the rest. */
 export function namesText(names: readonly string[], most = 4): string {
   if (names.length <= most) return names.join(', ');
   const name = names.slice(0, most - 1).join(', ');

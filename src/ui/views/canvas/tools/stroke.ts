@@ -1,4 +1,4 @@
-/** The geometry of what the user draws: a stroke that divides the view in two, and a lasso. */
+/** The geometry of what the user draws, in pixels: a stroke that divides the view in two, and a lasso. */
 
 import type { Box, Point } from '../../../state/geometry.ts';
 import { centreOf } from '../geometry.ts';
@@ -37,6 +37,7 @@ export function sideOf(stroke: readonly Point[], point: Point): boolean {
   return side;
 }
 
+/** Returns true if the segment from `a` to `b` crosses the one from `c` to `d`. */
 function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
   const turn = (p: Point, q: Point, r: Point) => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
   return turn(a, b, c) > 0 !== turn(a, b, d) > 0 && turn(c, d, a) > 0 !== turn(c, d, b) > 0;

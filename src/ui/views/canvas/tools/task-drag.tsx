@@ -1,4 +1,4 @@
-/** Draws an attempt to drag a task. The tile stays where it is, and only a line follows the pointer. */
+/** Draws an attempt to drag a task, which Swarm cannot move: the tile stays, and only a line follows the pointer. */
 import { t } from '@lingui/core/macro';
 import { Ban } from 'lucide-react';
 import type { JSX } from 'react';

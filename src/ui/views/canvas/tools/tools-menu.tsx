@@ -67,6 +67,7 @@ export default function ToolsMenu(): JSX.Element | null {
 }
 
 function toolSections(): MenuSection[] {
+  // `move` exists only while a large cluster is shown as a zoomable map, and `view.k` is its zoom factor.
   const { move, view } = useTools.getState();
   const select = {
     label: t`Select several`,

@@ -1,4 +1,4 @@
-/** A small view of the newest answer that a visitor got. A click opens that page in the Browser. */
+/** Shows the newest response that a visitor (a simulated user) got. A click opens that page in the Browser panel. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';

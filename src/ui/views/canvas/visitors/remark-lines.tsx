@@ -1,4 +1,4 @@
-/** The visitors' remarks as lines of text. */
+/** Shows how an application works for its visitors (simulated users), as lines such as "Voting is slow". */
 
 import type { JSX, ReactNode } from 'react';
 import type { VisitedApplication } from '../../../../protocol/visitors.ts';
@@ -25,7 +25,7 @@ interface LinesProps {
   filler?: ReactNode;
 }
 
-/** In a box of fixed height, a remark that does not fit whole wraps into a column that is out of sight. */
+/** Shows all remarks. In a box of fixed height, one that does not fit wraps into a hidden column. */
 export function RemarkLines({ application, className = '', filler }: LinesProps): JSX.Element {
   const name = useApplicationName(application);
   const lines = remarksOn(application, useCircumstances(application)).map((remark, index) =>

@@ -1,4 +1,4 @@
-/** Says how things are for the visitors now, and chooses the application to say it of. */
+/** Writes the remarks on how an application works for its visitors (simulated users), such as "3 votes were lost". */
 import { plural, t } from '@lingui/core/macro';
 import { itemCount, visitName } from '../../../../diagnosis/words/visits.ts';
 import type { VisitedApplication, VisitState } from '../../../../protocol/visitors.ts';
@@ -12,7 +12,7 @@ export interface Remark {
   text: string;
 }
 
-/** A loss stays true for good, so it must not hide what goes wrong later. */
+/** These rank above `lost`: a loss is permanent, and must not hide what goes wrong later. */
 const ACUTE: readonly Kind[] = ['fails', 'missing', 'uncounted', 'unreliable', 'slow'];
 const WORST_FIRST: readonly Kind[] = [...ACUTE, 'lost', 'setup', 'works'];
 
@@ -52,7 +52,7 @@ export function briefRemarkOn(application: VisitedApplication, circumstances?: C
   return { kind: 'lost', text: t`Works, ${items} lost` };
 }
 
-/** Returns the application in the worst trouble, or else the first. Among equals in trouble, `shownId` stays. */
+/** Returns the application with the worst problem, or else the first. In a tie of problems, `shownId` stays. */
 export function applicationToShow(
   applications: readonly VisitedApplication[],
   shownId?: string,

@@ -6,11 +6,11 @@ type Parts = NonNullable<SeenAnswer['bar']>;
 
 const FILLS = ['bg-accent', 'bg-t2', 'bg-inverse'];
 
-/** Null unless several versions answer. */
+/** Returns each version's share of the answers, or null unless several versions answer. */
 export const versionShares = ({ versions }: VisitedApplication): Parts | null =>
   versions.length > 1 ? versions.map(({ name, share }) => ({ label: name, value: share })) : null;
 
-/** A thin bar has no labels. In another, a small share is as wide as its label needs. */
+/** A thin bar has no labels. Otherwise, even a small share is as wide as its label. */
 export function ShareBar({ parts, isThin = false }: { parts: Parts; isThin?: boolean }): JSX.Element {
   const sumBefore = (index: number): number => parts.slice(0, index).reduce((sum, { value }) => sum + value, 0);
   // Rounding the borders makes the shares add up to 100.

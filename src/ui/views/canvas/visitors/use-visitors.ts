@@ -1,4 +1,4 @@
-/** Reads the visitors from the snapshot. */
+/** Hooks for the visitors: simulated users who use each application and report whether it works. */
 import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
@@ -50,7 +50,7 @@ const isIn =
   (application: VisitedApplication): boolean =>
     stack === undefined || application.stack === stack;
 
-/** Null if there is nothing to switch. Graded work keeps the clients that it was written for. */
+/** Returns whether visitors are on, or null if the user cannot switch them, as in graded work. */
 export function useVisitorSwitch(): 'on' | 'off' | null {
   const mode = useCluster(({ snapshot }) => snapshot?.visitors?.mode);
   const isFixed = useRemedies(({ areHidden, isGraded }) => areHidden || isGraded);

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';
 import type { VisitedApplication } from '../../../../protocol/visitors.ts';
 
-/** Gives the median wait at the slowest service, or else its longest. Returns null if they are below a second, or no client is waiting. */
+/** Gives the slowest service's median wait, or else its longest. Null if it is below 1 s or no client waits. */
 export function waitText({ taskLoads, services, network }: Snapshot, application?: VisitedApplication): string | null {
   if (!taskLoads?.some(({ waiting }) => waiting > 0)) return null;
   const timeouts = network?.loads.flatMap(({ inFlight, timeout }) => (inFlight > 0 ? timeout / 1e6 : [])) ?? [];
@@ -25,7 +25,7 @@ export function waitText({ taskLoads, services, network }: Snapshot, application
   return worst.median ? t`Requests wait ${seconds} s` : t`Some requests wait ${seconds} s`;
 }
 
-/** A service without a port may be called by those that are visited. */
+/** Returns true if the service is visited, or has no port and so may be called by a visited one. */
 const mayDelay = ({ name, ports, stack = '' }: ServiceView, application: VisitedApplication): boolean =>
   application.visits.some(
     ({ service, state }) =>
