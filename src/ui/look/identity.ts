@@ -1,6 +1,7 @@
 /**
- * Hue is identity: which service, which Raft term. A fill and its ink are the same in both themes (at least 7:1). The edge is the
- * hue as text on the theme's background (at least 5.5:1). Hue is never the only sign: a name, a monogram or a number stands beside it.
+ * The colours that identify services and Raft terms. A fill and its ink (text colour) are the same in both themes, with
+ * a contrast of at least 7:1. The edge is the hue as text on the theme's background (at least 5.5:1). Colour is never
+ * the only sign: a name, a monogram or a number accompanies it.
  */
 import type { Theme } from './palette.ts';
 
@@ -70,7 +71,7 @@ export function hueMark(hueIndex: number): string | undefined {
   return round < 1 ? undefined : marks[(round - 1) % marks.length];
 }
 
-/** Hue of a Raft term: neighbours always differ, so stripes are not needed. Term 0 (before any election) has the hue of 6. */
+/** Hue of a Raft term. Neighbours always differ, so it needs no stripes. Term 0 has the hue of term 6. */
 export function termIdentity(term: number, theme: Theme): Identity {
   return identity(termHues.at((term - 1) % termHues.length)!, false, theme);
 }

@@ -1,6 +1,7 @@
 /**
- * Line colours of networks. They come from a palette of their own, so that a network never has the hue of a service (`identity.ts`).
- * As text, each has a contrast of at least 7:1 with the page's background, as presentation mode requires.
+ * Line colours of networks. They come from a palette of their own, so that a network never has the hue of a service
+ * (`identity.ts`). As text, each has a contrast of at least 7:1 with the page's background, as presentation mode
+ * requires.
  */
 import type { Theme } from './palette.ts';
 

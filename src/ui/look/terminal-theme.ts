@@ -2,7 +2,7 @@
 import type { ITheme } from '@xterm/xterm';
 import { palettes, type Theme } from './palette.ts';
 
-/** Hues are reserved for identity, so the ANSI colours are shades of the text colour. */
+/** Hues identify services and networks, so the ANSI colours are shades of the text colour. */
 export function themeOf(theme: Theme): ITheme {
   const { terminal, well, t1, t2, t3 } = palettes[theme];
   const ground = theme === 'dark' ? terminal : well;
