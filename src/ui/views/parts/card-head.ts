@@ -1,4 +1,7 @@
-/** Lays out the head of a node's card: badge, name, status and power button. Its boxes count from the card's corner. */
+/**
+ * Lays out the head of a card (a node's box): role badge, name, status line and power button. All boxes are in pixels
+ * from the card's top left corner. `sizes.ts` describes the four card forms.
+ */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../state/geometry.ts';
 import { clipped, fitting, rulerOf } from '../canvas/fit-words.ts';
@@ -10,7 +13,7 @@ import { CARD_FORMS, type CardForm, LINE, SMALL_TYPE, TARGET } from './sizes.ts'
 
 export interface CardNode extends NodeStatus {
   name: string;
-  /** Without the prefix that all nodes share. */
+  /** The name without the prefix that all nodes share. */
   shortName: string;
   /** It is a member of the Raft group, whether or not it is running. */
   isManager: boolean;
@@ -22,6 +25,7 @@ export interface CardHead {
   form: CardForm;
   badge: Box;
   name: Box;
+  /** The node's name, line by line. `type` is its font size. */
   lines: string[];
   type: number;
   status: Box;
@@ -35,15 +39,11 @@ export interface CardHead {
 type Frame = Omit<CardHead, 'lines' | 'statusText'>;
 type Size = Pick<Box, 'w' | 'h'>;
 
-/** The width of a slim card's name and status. */
 const SLIM_TEXT = 78;
-/** On its side, a card's power button is for a finger. */
+/** Sideways cards are common on phones, so their power button is wider. */
 const FINGER = 40;
 
-/**
- * Returns the heads of cards of one size, which differ only in their words. `size` ends where the tasks must end, so on its side
- * it leaves out the networks.
- */
+/** Returns one head per node. All have the same boxes and font size. `size` excludes the network lines. */
 export function cardHeads(nodes: readonly CardNode[], form: CardForm, size: Size, measure: Measure): CardHead[] {
   const isUpright = form === 'wide' || form === 'narrow';
   const { padding, type: largest } = CARD_FORMS[form];
@@ -66,7 +66,7 @@ export function cardHeads(nodes: readonly CardNode[], form: CardForm, size: Size
     ...frame,
     type,
     lines: titles[index]!,
-    // In a column too narrow for any word, the badge and the tooltip have to tell.
+    // If no wording fits, a normal status is left to the badge and the tooltip, and any other is clipped.
     statusText:
       fitting(line.wordings, frame.status.w, statusRuler) ??
       (line.tone === 'plain' ? '' : clipped(line.wordings, frame.status.w, statusRuler, 'start')),

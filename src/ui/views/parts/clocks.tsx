@@ -1,4 +1,4 @@
-/** The parts of a card that follow the virtual clock. They update their own elements on every tick, without a render. */
+/** Countdowns on a node's card. They update their own DOM on every tick of simulated time, without a React render. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useLayoutEffect, useRef } from 'react';
@@ -23,8 +23,8 @@ export function timerOf(node: string, countdown: Countdown): Timer | null {
 }
 
 /**
- * A ring that empties as a follower's election timer runs, and fills with every heartbeat. Large rings are full only at the longest
- * possible timeout, so that they can be compared.
+ * A ring that empties as a follower's election timer runs, and fills with every heartbeat. Large rings are full only at
+ * the longest possible timeout, so that they can be compared.
  */
 export function ElectionRing({ node, isLarge = false }: { node: string; isLarge?: boolean }): JSX.Element {
   const length = isLarge ? LARGE_RING_STEPS : RING_STEPS;
@@ -64,7 +64,7 @@ export function ElectionRing({ node, isLarge = false }: { node: string; isLarge?
 interface CountdownProps {
   node: string;
   countdown: Countdown;
-  /** `TIME` stands for the seconds that are left. */
+  /** The placeholder `TIME` in it is replaced by the remaining seconds. */
   text: string;
 }
 

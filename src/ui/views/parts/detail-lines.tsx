@@ -1,4 +1,4 @@
-/** The lines that a drawing adds to a tile or a card. */
+/** Renders the extra lines of text that an optional overlay adds to a task's tile or a node's card. */
 import { Ban, Database, KeyRound, Layers, Lock, Signature } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Detail } from './tile.ts';
@@ -17,7 +17,7 @@ export function DetailLines({ details }: { details: readonly Detail[] }): JSX.El
   });
 }
 
-/** Cuts a stack's prefix or a label's key first, because the rest tells one from another. */
+/** Truncates the part before `separator` first, because the part after it is more distinctive. */
 function TailFirst({ text, separator }: { text: string; separator: string }): JSX.Element {
   const prefix = text.slice(0, Math.max(0, text.indexOf(separator)));
   return (

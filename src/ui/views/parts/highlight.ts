@@ -1,4 +1,4 @@
-/** Tells each object in the picture how selection, hover and a followed request bear on it. */
+/** Hooks that highlight an object by the selection, the hover and the request being stepped through ("followed"). */
 import { useShallow } from 'zustand/react/shallow';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { RequestStep } from '../../../protocol/request-story.ts';
@@ -8,7 +8,7 @@ import { nodeWithId, splitRef } from '../../state/rows.ts';
 import type { Tile } from './tile.ts';
 import { isTileOf } from './tile.ts';
 
-/** `subject` has the halo. */
+/** `related`: its service or network is selected or hovered. `subject`: the caption or the current step is about it. */
 export type Highlight = 'selected' | 'hovered' | 'related' | 'subject' | undefined;
 
 /** `refs` all name the object itself; selecting or hovering over one of `groups` marks it as a member. */
@@ -19,7 +19,7 @@ function highlightOf(state: ClusterState, refs: readonly ObjectRef[], groups: re
   return groups.some((ref) => ref === selection || ref === hover) ? 'related' : undefined;
 }
 
-/** Terminals and events name a node by its id; the picture names it by its host. */
+/** Converts a `node:` ref, which terminals and events use, to the `machine:` ref that diagrams use. */
 function canonical({ snapshot }: ClusterState, ref: ObjectRef | null): ObjectRef | null {
   return ref?.startsWith('node:') ? `machine:${nodeWithId(snapshot, splitRef(ref).id)?.machine}` : ref;
 }

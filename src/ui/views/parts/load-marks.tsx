@@ -1,4 +1,4 @@
-/** How busy a task or a node is. These figures change all the time, so each mark reads its own, and no model has any. */
+/** Shows how busy a task or a node is. The metrics change constantly, so each component reads them from the store. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
@@ -13,14 +13,13 @@ import { LabelledMark } from './labelled-mark.tsx';
 import { QUEUE } from './sizes.ts';
 import type { Tile } from './tile.ts';
 
-/** The widths of a queue's figure, alone and with its word. */
 const FIGURE = { alone: 22, withWord: 78 } as const;
 /** More cores share one box. */
 const MOST_CORES = 8;
 /** A smaller share of a core has no room for its task's number. */
 const NUMBERED_SHARE = 0.3;
 
-/** Without a figure, the meter lies on the tile's lower edge. */
+/** A task's CPU bar: with a percentage if `hasFigure`, and else along the lower edge of its tile. */
 export function BusyMeter({ tile, hasFigure }: { tile: Tile; hasFigure?: boolean }): JSX.Element {
   const busy = useCluster(({ snapshot }) => loadOf(snapshot, tile.container)?.busy ?? 0);
   if (!hasFigure) return <BusyBar busy={busy} className="absolute inset-x-1 -bottom-px h-[5px]" />;
@@ -32,7 +31,7 @@ export function BusyMeter({ tile, hasFigure }: { tile: Tile; hasFigure?: boolean
   );
 }
 
-/** One dot for each request that waits, column after column, so that queues compare like bars. Without room, only the figure is shown. */
+/** Draws a dot per waiting request in the box `room`, so that queues compare like bars. Without it, shows the count. */
 export function TaskQueue({ tiles, room }: { tiles: readonly Tile[]; room?: Box }): JSX.Element | null {
   const waiting = useCluster(({ snapshot }) =>
     tiles.reduce((sum, { container }) => sum + (loadOf(snapshot, container)?.waiting ?? 0), 0),

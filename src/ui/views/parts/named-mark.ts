@@ -1,4 +1,4 @@
-/** The attributes by which a mark names itself on hover, and with `isFocusable` also to the keyboard. */
+/** Builds the attributes that give an SVG shape a hover hint and, optionally, a tab stop with an accessible name. */
 import type { AriaRole } from 'react';
 
 interface Naming {
@@ -8,7 +8,7 @@ interface Naming {
   'aria-label'?: string;
 }
 
-/** Of many marks of one kind, only one should be focusable, or Tab would take too long to cross the picture. */
+/** Make only one shape of each kind focusable, or Tab would take too long to cross the diagram. */
 export function namedMark(hint: string, isFocusable = false): Naming {
   return { 'data-hint': hint, ...(isFocusable && { role: 'img', tabIndex: 0, 'aria-label': hint }) };
 }

@@ -1,4 +1,4 @@
-/** One node: its role on its edge, its name, one line of status and its power button. A view adds what is inside. */
+/** Renders a node's card: a box with its role badge, name, status line and power button. Views add the contents. */
 
 import type { ComponentProps, JSX } from 'react';
 import { NodePowerButton } from '../canvas/controls/power-button.tsx';

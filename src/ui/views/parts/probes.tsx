@@ -1,4 +1,4 @@
-/** The results of a container's latest health checks, on its tile. They appear when one fails, or when a lesson asks for them. */
+/** Shows a container's latest health check results on its tile, if one has failed or a lesson turns them on. */
 import { t } from '@lingui/core/macro';
 import { Check, X } from 'lucide-react';
 import type { JSX } from 'react';

@@ -1,4 +1,4 @@
-/** A node's role, on the edge of its card. Messages arrive there, and its ring is the election timer. */
+/** Renders the round role icon on the edge of a node's card. The ring around it is the Raft election timer. */
 import { t } from '@lingui/core/macro';
 import { CircleDashed, Crown, Hand, Laptop, type LucideIcon, PowerOff, Server, ServerOff, Shield } from 'lucide-react';
 import type { ComponentProps, CSSProperties, JSX } from 'react';

@@ -1,10 +1,9 @@
-/** The one table of the parts' sizes, in pixels. The layout computes with it, and the elements and the map draw with it. */
+/** Pixel sizes of cards (node boxes) and tiles (task boxes), for layout, DOM and canvas. `type` is a font size. */
 
-/** No text in the picture is smaller. */
+/** No text in a diagram is smaller. */
 export const SMALL_TYPE = 13;
-/** The height of a line of that type. */
 export const LINE = 17;
-/** The side of the smallest target, such as a task's kill button. */
+/** The side of the smallest click target, such as a task's kill button. */
 export const TARGET = 24;
 
 /** A task has two lines, one line, or only a square. */
@@ -17,12 +16,12 @@ export type TileSize = keyof typeof TILE_SIZES;
 
 /** The width of the marks of a task's latest health checks. */
 export const PROBES_WIDTH = 44;
-/** The requests that wait for a task are dots at this distance. They take this much height below it, or else width before it. */
+/** A request queue's range of heights below a tile, its minimum width beside one, and the spacing of its dots. */
 export const QUEUE = { least: 14, most: 42, leastWidth: 44, pitch: 7 } as const;
 
 /**
- * A card is `wide` or `narrow` in a row of nodes. On its side it is a `row`, or `slim`, with its tasks beside its name.
- * `badge` is the diameter of the role on its edge, and `head` the height of its name and status.
+ * A card is `wide` or `narrow` when the nodes are columns. When they are rows, it is a `row`, or `slim` with its tasks
+ * beside its name. `badge` is the diameter of the role icon, and `head` the height of the name and status.
  */
 export const CARD_FORMS = {
   wide: { radius: 14, padding: 10, badge: 36, type: 18, head: 64 },

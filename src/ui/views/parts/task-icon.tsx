@@ -1,4 +1,4 @@
-/** The square with the icon of a task's kind of image, in the colour of its service. */
+/** The icons for kinds of images and for task states, and the components that draw them in a service's colour. */
 import {
   Activity,
   Box,
@@ -40,7 +40,7 @@ export const KIND_ICONS: Record<ImageKind, LucideIcon> = {
   other: Box,
 };
 
-/** These stand for the state where its word has no room. */
+/** One of these replaces the image's icon when the state's text does not fit. */
 export const STATE_ICONS: Record<TaskLook, LucideIcon> = {
   pending: Hourglass,
   starting: Hourglass,

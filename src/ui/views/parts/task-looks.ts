@@ -1,4 +1,4 @@
-/** The one table of how a task looks in each condition. The elements, and so the exports, and the map all read it. */
+/** Maps a task's `look` (its visual state) to colours and borders, for the DOM, the exports and the canvas map. */
 import { serviceIdentity } from '../../look/identity.ts';
 import { type Palette, palettes, type Theme } from '../../look/palette.ts';
 import type { TaskLook } from '../canvas/task-condition.ts';
@@ -11,7 +11,7 @@ interface Style {
   width: number;
   /** A dashed edge means absent, broken or not there yet. */
   isDashed?: true;
-  /** With an ink of its own, a task loses its coloured icon. */
+  /** The text colour. If it is set, the icon loses the service's colour. */
   ink?: keyof Palette;
   /** Its state is written in red. */
   isAlarming?: true;
@@ -32,7 +32,7 @@ export const TASK_LOOKS: Record<TaskLook, Style> = {
   goes: { surface: 'dangerSoft', edge: 'danger', width: 1.5, isDashed: true, ink: 'danger', isAlarming: true },
 };
 
-/** The share of a service's colour in a tile's surface, and of its text colour in the edge. */
+/** The mixing ratios of a service's colour: in a tile's background, for bright and deep hues, and in its border. */
 const TINT: Record<Theme, { bright: number; deep: number; edge: number }> = {
   light: { bright: 0.36, deep: 0.16, edge: 0.72 },
   dark: { bright: 0.25, deep: 0.4, edge: 0.62 },
@@ -45,10 +45,10 @@ export interface TaskPaint {
   isDashed: boolean;
   ink: string;
   stateInk: string;
-  /** The square behind its icon, and the icon. */
+  /** The colour of the square behind the icon. `chipInk` is that of the icon. */
   chip: string;
   chipInk: string;
-  /** A square with an ink of its own keeps its service's colour as a stripe, unless it is gone for good. */
+  /** A stripe in the service's colour, for a square tile that has lost that colour but has not ended. */
   stripe: string;
 }
 
@@ -59,7 +59,7 @@ interface Painted {
   outdated?: boolean;
 }
 
-/** `colourOf` gives a token's colour: its custom property for an element, and its value for a canvas. */
+/** Returns a tile's colours. `colourOf` resolves a token to a CSS variable (DOM) or to its value (canvas). */
 export function taskPaint(
   { look, hueIndex, outdated }: Painted,
   isSquare: boolean,

@@ -1,4 +1,4 @@
-/** Hands a task's paint and size to `parts.css`, as custom properties. */
+/** Passes a task tile's colours and sizes to `parts.css` as custom properties. */
 import type { CSSProperties } from 'react';
 import { hueMark } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';

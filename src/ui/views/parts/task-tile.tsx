@@ -1,4 +1,4 @@
-/** One task or container: its icon, its name, its state and the button that kills it. */
+/** Renders a tile: the box of one task or container, with its icon, name, state and kill button. */
 
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
@@ -20,11 +20,11 @@ import type { TileFace } from './tile-face.ts';
 interface Props extends Omit<ComponentProps<'div'>, 'ref'> {
   tile: Tile;
   face: TileFace;
-  /** The room for the requests that wait, from its corner. */
+  /** The box for its queue of waiting requests, relative to the tile's corner. */
   queue?: Box | undefined;
   highlight?: Highlight;
   canKill: boolean;
-  /** They stand after its words. */
+  /** Rendered after the name and the state. */
   children?: ReactNode;
 }
 

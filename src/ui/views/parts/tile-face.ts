@@ -1,4 +1,4 @@
-/** Decides what a tile of a given size and width shows. The name comes first, then a state that is unusual, and then the icon. */
+/** Decides what fits on a tile (a task's box), its "face": first the name, then an unusual state, then the icon. */
 import { t } from '@lingui/core/macro';
 import { heldText } from '../../state/held-data.ts';
 import { fitting, rulerOf } from '../canvas/fit-words.ts';
@@ -9,14 +9,14 @@ import type { Tile } from './tile.ts';
 
 export interface TileFace {
   size: TileSize;
-  /** The name, line by line, and the size of its type. */
+  /** The name, line by line. `type` is its font size. */
   lines: string[];
   type: number;
-  /** `state`: the icon stands for a state whose word has no room. */
+  /** `kind` shows the kind of image. `state` shows the state instead, because its text does not fit. */
   icon: 'kind' | 'state' | null;
-  /** Empty if it needs no word, or none fits. */
+  /** The state's text. Empty if none is needed or none fits. */
   state: string;
-  /** The marks of its health checks, or the meter of its load, have room beside the state. */
+  /** Whether the health check results, or the CPU bar, fit beside the state. */
   hasProbeRoom?: boolean;
   hasMeterRoom?: boolean;
 }
@@ -41,7 +41,7 @@ export function lineWidth({ label }: Pick<Tile, 'label'>, measure: Measure): num
   return Math.ceil(inset + icon + spacing + measure(label, SMALL_TYPE, 700) + END_INSET + 1);
 }
 
-/** Returns null if the name does not fit. `hasButton`: the tile keeps room for a kill button, whether or not it has one now. */
+/** Returns null if the name does not fit. `hasButton` reserves space for a kill button, even if there is none now. */
 export function tileFace(
   tile: Tile,
   size: Exclude<TileSize, 'square'>,
@@ -65,7 +65,7 @@ export function tileFace(
   return best?.icon && tile.look !== 'running' && !best.state ? { ...best, icon: 'state' } : (best ?? null);
 }
 
-/** Only a large tile has a `largest` type, and room for a second line of its name. */
+/** Fits a name into `maxWidth`, or returns null. Only a large tile has a `maxFontSize` and may use a second line. */
 function nameIn(
   label: string,
   room: number,

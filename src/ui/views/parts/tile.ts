@@ -1,4 +1,4 @@
-/** Describes a task or a container as the tile that every view draws. */
+/** Builds a `Tile` from a task or a container: the data of the small box that every view draws for it. */
 
 import { t } from '@lingui/core/macro';
 import { liveContainer } from '../../../diagnosis/facts/actual-state.ts';
@@ -14,7 +14,7 @@ import { taskName } from '../../state/rows.ts';
 import { containerCondition, type TaskCondition } from '../canvas/task-condition.ts';
 import { isUnplaceable } from '../canvas/task-states.ts';
 
-/** A line that a drawing adds to a tile or a card. */
+/** A line of text that an optional overlay adds to a tile or to a node's card. */
 export interface Detail {
   icon?: 'image' | 'key' | 'volume' | 'lock' | 'ban' | 'signature';
   text: string;
@@ -26,14 +26,14 @@ export interface Tile extends TaskCondition {
   label: string;
   /** Unique on the page: a global service's task is `agent on node1`. */
   name: string;
-  /** The slot's number, which a square shows. Empty if its icon says more. */
+  /** The slot number, shown on a square tile. Empty for a global or single-replica service, which shows its icon. */
   initial: string;
   serviceId: string | null;
   hueIndex: number;
   kind: ImageKind;
   /** During an update, the shortest name of its version. */
   version?: string;
-  /** Without its registry and namespace. */
+  /** The image without its registry and namespace. */
   image: string;
   /** Image, error and other facts for the tooltip. */
   facts: string[];
@@ -46,14 +46,14 @@ export interface Tile extends TaskCondition {
   /** Ids of the overlay networks that its container is attached to. */
   networks: readonly string[];
   canBeKilled: boolean;
-  /** Two tiles have its name, because one task has replaced the other. */
+  /** Set if one task has replaced another, so that two tiles have the same name. */
   generation?: 'old' | 'new';
   /** Its latest health checks, while it runs or if they have ended it. */
   probes?: ContainerView['probes'];
   /** The data of a database or a queue, while it runs. */
   holds?: ContainerView['holds'];
   details?: Detail[];
-  /** Set if it has a CPU cost. A worker's items wait elsewhere, so it has no queue. */
+  /** Set if it uses CPU. A `server` has a queue of requests; a `worker` takes jobs that wait elsewhere. */
   load?: 'server' | 'worker';
 }
 
@@ -108,7 +108,7 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
 const probesOf = (container: ContainerView | undefined, runs: boolean): Tile['probes'] =>
   runs || container?.probes?.at(-1) === 'failed' ? container?.probes : undefined;
 
-/** A watched swarm does not show its containers, so a running task's networks follow from its service. */
+/** Infers a running task's networks from its service. A real swarm (`known: 'node'`) does not report containers. */
 function reportedNetworks(task: TaskView, { machine, service, nodeIsDown, ingress }: TaskContext): string[] {
   if (machine?.known !== 'node' || task.state !== 'running' || nodeIsDown || !service) return [];
   const usesMesh = ingress !== undefined && service.ports.some(({ mode }) => mode === 'ingress');
@@ -125,15 +125,15 @@ function imageNames(image: string): string[] {
 
 const LONGEST_VERSION = 6;
 
-/** A tag without a number, such as `latest`, may be that of both images. */
+/** Returns the tag if it is short and has a digit, and else "old" or "new": both images may be tagged `latest`. */
 function versionOf(image: string, isOutdated: boolean): string {
   const tag = imageNames(image).at(-1)!;
   return tag.length <= LONGEST_VERSION && /\d/.test(tag) ? tag : isOutdated ? t`old` : t`new`;
 }
 
 /**
- * Returns the tile of a container that no known task accounts for: one started by `docker run` or Compose, or a task's container while no
- * manager is left to describe the task. `lookOf` recalls a service by its name.
+ * Returns the tile of a container that no known task accounts for: one started by `docker run` or Compose, or a task's
+ * container while no manager is left to describe the task. `lookOf` recalls a service by its name.
  */
 export function containerTile(
   container: ContainerView,
@@ -169,7 +169,7 @@ export function containerTile(
   };
 }
 
-/** Returns true if the tile stands for this place of a followed request. */
+/** Returns true if the tile is this stop on a request's route. */
 export const isTileOf = (tile: Pick<Tile, 'ref' | 'container'>, place: Place | null): boolean =>
   place?.is === 'container' &&
   (tile.ref === place.ref || (tile.container !== null && tile.container === place.container));

@@ -1,4 +1,7 @@
-/** The areas behind neighbouring cards: the sides of a partition with the walls between them, and the zones. */
+/**
+ * Computes the backgrounds behind groups of node cards: zones (nodes that share a label's value), and the sides of a
+ * network partition ("islands") with the walls between them. Boxes are in diagram pixels; see `frame.ts`.
+ */
 import { t } from '@lingui/core/macro';
 import { type Box, overlaps } from '../../../state/geometry.ts';
 import type { Measure, Polyline } from '../../canvas/geometry.ts';
@@ -8,10 +11,10 @@ import { SMALL_TYPE, TARGET } from '../sizes.ts';
 import { ADDED, type Frame, turned } from './frame.ts';
 import type { ColumnNode, ColumnPlan } from './plan.ts';
 
-/** A frame, with the plan that it was made for. */
+/** The diagram's geometry, with the plan from which it was computed. */
 export interface Columns extends Frame {
   model: ColumnPlan;
-  /** The lane above the cards begins here, if a row of controls has its first line. */
+  /** The y at which the strip above the cards begins, if a row of controls takes the first line. */
   laneTop?: number;
 }
 
@@ -21,7 +24,7 @@ interface Card {
 }
 
 const MARGIN = 4;
-/** On its side, a wall and the title of the next side stand this far above that side's first card. */
+/** In a sideways diagram, the wall and the title of a side are this far above its first card. */
 const ABOVE_SIDE = { wall: 31, title: 23 } as const;
 
 /** Splits the cards into runs of neighbours with the same key. */
@@ -39,7 +42,7 @@ export function enclosing(run: readonly Card[], margin = MARGIN): Box {
   return { x, y, w: last.x + last.w + margin - x, h: last.y + last.h + margin - y };
 }
 
-/** Stretches a box over the arcs of its cards. */
+/** Extends a box over the strip above the cards, which holds the arcs between the nodes. */
 export function withLane(layout: Columns, box: Box): Box {
   const { x, y, w, h } = turned(layout, box);
   const top = layout.laneTop ?? 1;
@@ -49,7 +52,7 @@ export function withLane(layout: Columns, box: Box): Box {
 const zoneOf = ({ model }: Columns, { node }: Card): Zone | undefined =>
   model.zones.find(({ hosts }) => hosts.includes(node.name));
 
-/** A zone that lies on both sides of a partition has a frame on each. `bar` holds its name and its button. */
+/** Returns the zones' frames; a partitioned zone has one on each side. `bar` holds its name and its button. */
 export function zoneFramesOf(layout: Columns): { zone: Zone; box: Box; bar: Box }[] {
   return runsOf(layout, (card) => `${card.node.island} ${zoneOf(layout, card)?.name}`).flatMap((run) => {
     const zone = zoneOf(layout, run[0]!);
@@ -62,7 +65,7 @@ export function zoneFramesOf(layout: Columns): { zone: Zone; box: Box; bar: Box 
   });
 }
 
-/** Returns the ground of each side of a partition, with the line for its title. Empty unless the cluster is split. */
+/** Returns the background box and the title box of each side of a partition. Empty if there is no partition. */
 export function shoresOf(layout: Columns): { island: number; box: Box; title: Box }[] {
   if (layout.model.islands.length === 0) return [];
   return runsOf(layout, ({ node }) => node.island).map((run, index) => {
@@ -86,7 +89,7 @@ export function wallsOf(layout: Columns): Polyline[] {
   });
 }
 
-/** Yields the places for the button that ends a partition, beginning at the end of the first wall. */
+/** Yields candidate boxes for the button that ends a partition, starting at the end of the first wall. */
 export function* restorePlaces(layout: Columns, measure: Measure): Generator<Box & { text: string }> {
   const end = wallsOf(layout)[0]?.at(-1);
   if (!end) return;

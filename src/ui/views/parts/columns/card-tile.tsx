@@ -1,4 +1,4 @@
-/** Draws what `fillRoom` has placed: a task, a count of tasks, or the heading of a run of squares. */
+/** Renders what `fillArea` placed in a node's card: tiles (task boxes), counts of tasks, and group headings. */
 import { plural } from '@lingui/core/macro';
 import type { CSSProperties, JSX, PropsWithChildren } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
@@ -18,7 +18,7 @@ import './columns.css';
 interface Props {
   origin: Point;
   canKill: boolean;
-  /** The objects that have the halo. */
+  /** The objects that the caption mentions, which are highlighted. */
   subject: readonly ObjectRef[];
 }
 
@@ -37,7 +37,7 @@ export function Headings({ headings, origin }: { headings: readonly Heading[]; o
   ));
 }
 
-/** `origin` is the corner of the element that contains the tile. */
+/** `origin` is the top left corner of the parent element, in diagram coordinates like `placed.box`. */
 export function CardTile({
   placed,
   origin,
@@ -59,7 +59,7 @@ export function CardTile({
 
 type CountedProps = PlacedTile & { counted: Tile[]; isSubject: boolean; style: CSSProperties };
 
-/** A click selects the service or, if the tasks are of several, their node. The inspector lists them. */
+/** One tile for several tasks, such as "web ×12". A click selects their service, or their node if they have several. */
 function CountedTile({ tile, face, counted, isSubject, style }: CountedProps): JSX.Element {
   const count = plural(counted.length, { one: '# task', other: '# tasks' });
   const description = tile.serviceId === null ? count : `${serviceLabelOf(tile)}, ${count}, ${tile.states.at(-1)}`;

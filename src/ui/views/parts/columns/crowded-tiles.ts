@@ -1,4 +1,7 @@
-/** Fills a card that has no room for a tile of one line for each task: with squares under their service's name, or else with counts. */
+/**
+ * Lays out the tiles (task boxes) of a node's card that is too full for `tiles.ts`. Tasks become numbered squares under
+ * their service's name or, if even those do not fit, counts such as "web ×12". Boxes are in diagram pixels.
+ */
 import { plural, t } from '@lingui/core/macro';
 import { groupBy } from '../../../../lib/group-by.ts';
 import type { Box } from '../../../state/geometry.ts';
@@ -9,7 +12,7 @@ import type { Tile } from '../tile.ts';
 import { lineWidth, squareFace, squareWidth, type TileFace, tileFace } from '../tile-face.ts';
 import type { PlacedTile, TileRoom } from './tiles.ts';
 
-/** The words before a run of squares. `tile` is the first of them. */
+/** The text before a group of squares. `tile` is the first of them. */
 export interface Heading {
   text: string;
   tile: Tile;
@@ -18,7 +21,7 @@ export interface Heading {
 
 type Room = Pick<TileRoom, 'box' | 'measure'>;
 type IsKept = (tile: Tile) => boolean;
-/** `opensRow`: nothing stands before it in its row. */
+/** An item for `flowIntoRows`. `opensRow` forces a line break before it. */
 type Flowing = { w: number; h?: number; opensRow?: boolean };
 type Unplaced = Omit<PlacedTile, 'box'> & Flowing;
 type UnplacedHeading = Omit<Heading, 'box'> & Flowing;
@@ -26,7 +29,7 @@ type UnplacedHeading = Omit<Heading, 'box'> & Flowing;
 const { height: HEIGHT, gap: GAP } = TILE_SIZES.square;
 /** The height of a heading that has a row of its own. */
 const HEADING = 13;
-/** The ways to arrange squares, best first. A heading stands above its squares, at the start of their row, or wherever there is room. */
+/** Arrangements, best first. `place` positions a group's heading, and `naming` builds a lone task's tile. */
 const ARRANGEMENTS = [
   { place: 'above', naming: named },
   { place: 'before', naming: named },
@@ -36,13 +39,12 @@ const ARRANGEMENTS = [
   { place: 'before', naming: brieflyNamed },
   { place: 'anywhere', naming: brieflyNamed },
 ] as const;
-/** The height of a count whose words need two lines. */
 const TWO_LINES = 34;
 
 /** Returns a service's name, from the label of one of its tasks. */
 export const serviceLabelOf = ({ label }: Tile): string => label.replace(/\.\d+( → .*)?$/, '');
 
-/** Another task has its slot by now, so it stands apart from the replicas. */
+/** Returns true if another task has taken its slot. Such tasks are grouped apart from the replicas. */
 const isOld = ({ look }: Tile): boolean => look === 'stranded' || look === 'ended';
 
 /** Returns the wordings of the state that these tasks share, longest first. */
@@ -53,14 +55,17 @@ function sharedState(tiles: readonly Tile[]): string[] {
   return look === 'ended' && generation === 'old' ? [t`Replaced`, t`old`] : states.slice(-1);
 }
 
-/** Gives every task a name of its own, in rows without rails. Returns null if they do not fit. */
+/** Lays out a named tile for each task, in rows without network lines. Returns null if they do not fit. */
 export function namedRows(tiles: readonly Tile[], room: Room): PlacedTile[] | null {
   const all = tiles.map((tile) => named(tile, room));
   const placed = flowed(all, room.box);
   return placed.length === tiles.length && all.every(({ face }) => face.size === 'line') ? placed : null;
 }
 
-/** Returns null if they do not fit. The only task of a service has its name, and so has one that `isKept` if there is room. */
+/**
+ * Lays out squares grouped by service, or returns null if they do not fit. A service's only task shows its name, and so
+ * do those that `keepsName` selects if there is space.
+ */
 export function squareTiles(
   tiles: readonly Tile[],
   room: Room,
@@ -94,7 +99,7 @@ export function squareTiles(
   return isOneRun && bare.length === tiles.length ? { tiles: bare, headings: [] } : null;
 }
 
-/** If even the shortest heading is too wide, the squares' colour has to tell their service. */
+/** Returns a group's heading and its squares. The heading is left out if even its shortest text is too wide. */
 function headed(
   run: readonly Tile[],
   { place, naming }: (typeof ARRANGEMENTS)[number],
@@ -129,7 +134,7 @@ function named(tile: Tile, room: Room, saved = 0): Unplaced {
   return face ? { tile: plain(tile), face, w } : brieflyNamed(tile, room);
 }
 
-/** A tile gives up its icon before its button, which a square shows only under the pointer. */
+/** Returns a narrower tile that drops the icon but keeps the kill button, which a square shows only on hover. */
 function namedWithoutIcon(tile: Tile, room: Room): Unplaced {
   return named(tile, room, TILE_SIZES.line.icon + TILE_SIZES.line.spacing);
 }
@@ -152,8 +157,9 @@ function widened(tile: Tile, wordings: readonly string[], { box, measure }: Room
 const groupOf = (tile: Tile): string => `${serviceLabelOf(tile)} ${tile.hueIndex} ${tile.look} ${tile.outdated}`;
 
 /**
- * Counts the tasks by service and condition. A task that `isKept` comes first and is never counted, then those in trouble, and then
- * the largest groups. From the end, they lose their names, and at last are summed up.
+ * Lays out one count per service and state. Tasks that `keepsName` selects come first and are never counted, then
+ * groups with a problem, then the largest. If space runs out, the last groups lose their names, and finally merge into
+ * one total.
  */
 export function countedTiles(tiles: readonly Tile[], room: Room, isKept: IsKept): PlacedTile[] {
   const rankOf = (tile: Tile): number => (isKept(tile) ? 0 : tile.look === 'running' || isOld(tile) ? 2 : 1);
@@ -186,7 +192,7 @@ export function countedTiles(tiles: readonly Tile[], room: Room, isKept: IsKept)
   return [];
 }
 
-/** A tile with all that fits the card's width, without its icon, with only its name, and with only its icon. */
+/** A tile with all that fits (`whole`), without icon (`lean`), with only its name (`brief`) or without (`bare`). */
 type Forms = Record<'whole' | 'lean' | 'brief' | 'bare', Unplaced>;
 
 const taskForms = (tile: Tile, room: Room): Forms => ({
@@ -226,7 +232,7 @@ function countForms(counted: Tile[], room: Room): Forms {
   };
 }
 
-/** Tasks of several kinds in one figure, which has no service's colour and no `×`. */
+/** Returns a neutral tile for mixed tasks: "+7 more" if `isRest`, and else "7 tasks". */
 function sumOf(counted: Tile[], isRest: boolean, room: Room): Unplaced {
   const [first, count] = [counted[0]!, counted.length];
   const look = counted.every((tile) => tile.look === first.look) ? first.look : 'running';
@@ -237,7 +243,7 @@ function sumOf(counted: Tile[], isRest: boolean, room: Room): Unplaced {
   return { ...(widened(tile, texts, room) ?? square(tile, room.measure)), counted };
 }
 
-/** Places as many as fit, row by row. */
+/** Positions the items from left to right with wrapping, and stops at the first that does not fit. */
 function flowed<Item extends Flowing>(items: readonly Item[], room: Box): (Item & { box: Box })[] {
   const placed: (Item & { box: Box })[] = [];
   let { x, y } = room;

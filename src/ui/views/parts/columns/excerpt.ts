@@ -1,14 +1,14 @@
-/** Reduces a cluster that is too large for columns to a few of its nodes. */
+/** Reduces a cluster that is too large for one column per node to an excerpt: a few of its nodes. */
 import type { RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { type Frame, frameOf, type Space } from './frame.ts';
 import type { Shown } from './node-tiles.ts';
 import { columnPlan, MOST_NODES } from './plan.ts';
 
-/** An excerpt has as many nodes as are easy to read: each gets this width, or this height on its side. */
+/** The space that a node needs to be readable, as a column or as a row, and the minimum number of nodes. */
 const EXCERPT = { column: 170, row: 80, least: 3 } as const;
 
-/** Returns the Overview's frame, or null if the nodes do not fit into columns. */
+/** Returns the geometry that the Overview would have, or null if the nodes do not fit into columns. */
 export const fittingFrame = (
   snapshot: Snapshot,
   { machines }: Shown,
@@ -21,7 +21,7 @@ export function excerptSize({ width, height }: Space): number {
   return Math.min(MOST_NODES, Math.max(EXCERPT.least, room));
 }
 
-/** Keeps the `count` nodes with the lowest priority, and their tasks. */
+/** Keeps the `count` nodes with the lowest `priorityOf` value, and their tasks. */
 export function withNodes({ machines, tasks }: Shown, priorityOf: (name: string) => number, count: number): Shown {
   const ordered = machines
     .map(({ name }) => ({ name, priority: priorityOf(name) }))

@@ -1,4 +1,4 @@
-/** Chooses the size at which each card draws its tasks. */
+/** Chooses the size of the tiles (task boxes) in each node's card, and keeps the sizes consistent between cards. */
 import { groupBy } from '../../../../lib/group-by.ts';
 import type { Tile } from '../tile.ts';
 import { countedTiles, type Heading, namedRows, squareTiles } from './crowded-tiles.ts';
@@ -6,27 +6,26 @@ import { namedLayouts, type PlacedTile, type TileRoom } from './tiles.ts';
 
 interface Content {
   tiles: readonly Tile[];
-  /** The card has lost room to something else, so it does not shrink the tasks of the others. */
+  /** Something else takes part of this card, so its small tiles do not shrink those of other cards. */
   isSqueezed?: boolean;
 }
 
 export interface FilledRoom {
   tiles: PlacedTile[];
   headings: Heading[];
-  /** The size of the tasks. A higher step is smaller. */
+  /** The tile size, as a value of `SIZE_STEP`. Higher is smaller. */
   step: number;
-  /** The room that was used. */
+  /** The candidate area that was chosen. */
   room: TileRoom;
-  /** The tasks did not fit into files, so they have no rails. */
+  /** The tiles are packed tightly, without the rails that link them to their networks. */
   isCrowded: boolean;
 }
 
-/** The sizes of a card's tasks, from the largest on. */
 const STEP = { large: 0, line: 1, squares: 2, counts: 3 } as const;
 
 /**
- * Returns true if `node` must not draw its tasks larger than `other` does. A fuller node must not look emptier, and a service that is
- * squares or a count on one node is so on all.
+ * Returns true if `node` must not draw its tasks larger than `other` does. A fuller node must not look emptier, and a
+ * service that is squares or a count on one node is so on all.
  */
 function setsSize(other: Content, step: number, node: Content): boolean {
   const [count, more] = [node.tiles.length, other.tiles.length];
@@ -49,7 +48,7 @@ export function fillEvenly<Filled extends { step: number }>(
   });
 }
 
-/** Uses the first of `rooms` that allows the largest size, or else the last. The tasks of `kept` keep their names. */
+/** Uses the first of `areas` that allows the largest tiles, or else the last. Tiles in `keptRefs` stay named. */
 export function fillRoom(
   all: readonly Tile[],
   rooms: readonly TileRoom[],
@@ -65,7 +64,8 @@ export function fillRoom(
   const room = rooms.at(-1)!;
   const isKept = ({ ref }: Tile): boolean => kept.includes(ref);
   const rows = room.isSideways && leastStep <= STEP.line ? namedRows(all, room) : null;
-  const squares = !rows && leastStep <= STEP.squares ? squareTiles(all, room, isKept) : null;
-  const { tiles, headings } = squares ?? { tiles: rows ?? countedTiles(all, room, isKept), headings: [] };
-  return { tiles, headings, step: rows ? STEP.line : squares ? STEP.squares : STEP.counts, room, isCrowded: true };
+  if (rows) return { tiles: rows, headings: [], step: STEP.line, room, isCrowded: true };
+  const squares = leastStep <= STEP.squares ? squareTiles(all, room, isKept) : null;
+  if (squares) return { ...squares, step: STEP.squares, room, isCrowded: true };
+  return { tiles: countedTiles(all, room, isKept), headings: [], step: STEP.counts, room, isCrowded: true };
 }

@@ -1,9 +1,10 @@
 /**
- * The boxes of the nodes, and the lines between them. They depend only on the stage, the nodes, the networks, the layers shown and the
- * grouping by zone or partition, so no task can move a node.
+ * Computes the geometry of a cluster diagram, in pixels from its top left corner. It depends only on the available
+ * space and the `ColumnPlan`, so starting or stopping a task never moves a node.
  *
- * Upright, the nodes are equal columns. From top to bottom come the lane of the arcs, the cards, the networks through their lower
- * ends, the ports and the clients' line. On its side, the same runs from left to right, and the nodes are equal rows.
+ * In an upright diagram, each node is a card (a box), and the cards are equal columns. From top to bottom come a strip
+ * for the arcs (curved links between nodes), the cards, one lane (horizontal line) per network through their lower
+ * ends, the published ports, and the clients' line. A sideways diagram swaps the axes, so the cards are rows.
  */
 import { t } from '@lingui/core/macro';
 import type { Drawing } from '../../../../course/format/page-parts.ts';
@@ -16,7 +17,7 @@ import { type ColumnPlan, MOST_NODES } from './plan.ts';
 export interface Space {
   width: number;
   height: number;
-  /** Where the Clients box is, seen from the picture. */
+  /** Where the Clients box is, relative to the diagram. */
   clients: 'left' | 'below';
   /** The height that an open list of backends takes at the lower edge. */
   inset?: number;
@@ -26,42 +27,46 @@ export interface Space {
 export interface Frame {
   isSideways: boolean;
   width: number;
-  /** Exceeds the stage only if that is too low for the least that a card needs. */
+  /** Exceeds the available height only if that is less than a card needs. */
   height: number;
   form: CardForm;
+  /** The cards, in the order of the plan's nodes. */
   boxes: Box[];
   /** The line for the state of Raft and the tasks without a node. */
   title: Box;
-  /** The leader's components. */
+  /** The panel that shows the leader's components, if it is open. */
   openLeader: Box | null;
   registry: Box | null;
-  /** The name of each network that has room for one. */
+  /** The label of each network that has space for one. */
   names: (Box & { id: string; text: string })[];
-  /** The following count across the nodes: downwards, or to the right if the picture is on its side. The arcs reach up to `arcTop`. */
+  /**
+   * These four are y coordinates, or x if sideways: the top of the arcs, the end of the cards' task area, each
+   * network's lane by its id, and the line that connects the clients to the ports.
+   */
   arcTop: number;
   tasksEnd: number;
   lanes: ReadonlyMap<string, number>;
   clientLine: number;
-  /** The free line below that of the clients, for the words of their requests or the button that ends a partition. */
+  /** The space below the clients' line, for the text of their requests or the button that ends a partition. */
   footnote: Box | null;
-  /** The way from the Clients box to their line. */
+  /** The path from the Clients box to the clients' line. */
   clientWay: Polyline;
 }
 
-/** A column that would be narrower than a badge and a button leaves the cluster to the map. */
+/** The widths of a card. Below `least`, a badge and a button do not fit, and the map replaces the columns. */
 const COLUMN = { least: 48, wideFrom: 128, most: 340 } as const;
 const ROW = { least: 28, rowFrom: 64, most: 168 } as const;
-/** The heights of what a layer adds. A zone has a line for its name and its button. */
+/** The heights of the title line, the leader's panel, a zone's bar and the registry. */
 export const ADDED = { title: 24, leader: 50, zone: 30, registry: 32 } as const;
 /** The clients' line turns this far from the picture's edge. */
 const EDGE = 8;
 /** The clients' line runs this far below the cards. */
 const CLIENT_DROP = 18;
 
-/** On its side, the ports have a strip of this width beside the cards. The clients' line runs through its middle. */
+/** The width of the strip for the ports beside sideways cards. The clients' line runs through its middle. */
 export const PORT_STRIP = 56;
 
-/** The lines that a drawing adds to a card or its first task: upright, and on its side, where several things share a line. */
+/** The lines of text that each drawing (an optional overlay) adds to a card, as [upright, sideways]. */
 const DRAWING_LINES: Partial<Record<Drawing, [number, number]>> = {
   ranking: [2, 0],
   volume: [2, 1],
@@ -80,7 +85,7 @@ const DRAWING_LINES: Partial<Record<Drawing, [number, number]>> = {
   limit: [1, 1],
 };
 
-/** Returns the height that every card keeps for the drawings that are asked for, and for the nodes' labels. */
+/** Returns the height that every card reserves for the requested drawings and for node labels. */
 function askedHeight({ drawings, nodes }: ColumnPlan, isSideways: boolean): number {
   const labels = Math.max(0, ...nodes.map(({ notes }) => notes.filter(({ icon }) => icon === 'label').length));
   const lines = drawings.map((name) => DRAWING_LINES[name]?.[isSideways ? 1 : 0] ?? 0);
@@ -89,19 +94,19 @@ function askedHeight({ drawings, nodes }: ColumnPlan, isSideways: boolean): numb
 
 const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
 
-/** Returns null if the cluster needs the map. */
+/** Returns the diagram's geometry, or null if the cluster is too large for columns. */
 export function frameOf(plan: ColumnPlan, space: Space): Frame | null {
   if (plan.nodes.length > MOST_NODES) return null;
   return space.width < 520 || space.height > space.width ? sidewaysFrame(plan, space) : uprightFrame(plan, space);
 }
 
-/** Swaps the axes of a picture on its side, so that one piece of code serves both. It is its own inverse. */
+/** Swaps x with y and w with h if the diagram is sideways, so upright code serves both. It is its own inverse. */
 export function turned<Shape extends Point>({ isSideways }: Pick<Frame, 'isSideways'>, shape: Shape): Shape {
   if (!isSideways) return shape;
   return { ...shape, x: shape.y, y: shape.x, ...('w' in shape && 'h' in shape && { w: shape.h, h: shape.w }) };
 }
 
-/** Tells for each node what lies between it and the one before. */
+/** Returns for each node whether a partition or a zone border separates it from the previous one. */
 function bordersOf({ nodes, zones }: ColumnPlan): { isWall: boolean; opensZone: boolean; isZoneEdge: boolean }[] {
   const zoneOf = (index: number): number => zones.findIndex(({ hosts }) => hosts.includes(nodes[index]?.name ?? ''));
   return nodes.map(({ island }, index) => {
@@ -111,7 +116,7 @@ function bordersOf({ nodes, zones }: ColumnPlan): { isWall: boolean; opensZone: 
   });
 }
 
-/** Lines up boxes of one `size` from `start` on, each after its gap. */
+/** Returns the positions of boxes of one `size` in a row from `start` on, each after its gap. */
 const startsOf = (gaps: readonly number[], start: number, size: number): number[] =>
   gaps.map((_, index) => start + index * size + sum(gaps.slice(0, index + 1)));
 
@@ -236,7 +241,7 @@ function sidewaysFrame(plan: ColumnPlan, { width, height: given, clients, inset 
   };
 }
 
-/** On its side, the networks are named in the order of their lanes: beside the title if they are short, and else below it. */
+/** Places the network labels of a sideways diagram in lane order: beside the title if they are short, else below it. */
 function namesAbove({ networks }: ColumnPlan, width: number, measure: Measure): Frame['names'] {
   const ruler = rulerOf(measure, SMALL_TYPE, 700);
   // Except on a phone, the Tools button has the corner.

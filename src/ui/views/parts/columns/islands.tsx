@@ -1,4 +1,4 @@
-/** A partition: the area of each side with its count of managers, the walls between the sides, and the button that restores the links. */
+/** Renders a network partition: each side ("island") with its title, the walls between them, and the Restore button. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useLayoutEffect } from 'react';
 import { Button } from '../../../components/button.tsx';
@@ -10,7 +10,7 @@ import { type Columns, shoresOf, wallsOf } from './areas.ts';
 
 interface Props {
   layout: Columns;
-  /** The titles that have found a place. `of` is the index of their side. */
+  /** The titles that fit. `of` is the index of their side. */
   titles: readonly (Box & { of: string; text: string })[];
   restore: (Box & { text: string }) | undefined;
 }

@@ -1,14 +1,14 @@
-/** Lists the overlay networks. Their number and their names decide how much room the columns have. */
+/** Lists the overlay networks that a cluster diagram draws, with the ingress network last. */
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { shortNames } from '../../canvas/short-names.ts';
 
 export interface NetworkModel {
   id: string;
   name: string;
-  /** Without its stack's prefix. */
+  /** The name without its stack's prefix. */
   label: string;
   isEncrypted?: true;
-  /** Selects its colour. */
+  /** Its index among the networks other than ingress, which selects its colour. */
   position: number | 'ingress';
 }
 

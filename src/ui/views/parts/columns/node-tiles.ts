@@ -1,4 +1,4 @@
-/** Selects the tasks and containers that get a tile, node by node. */
+/** Selects the tasks and containers that get a tile (a box in their node's card), and groups them by host. */
 import { t } from '@lingui/core/macro';
 import { stopCause } from '../../../../diagnosis/facts/actual-state.ts';
 import type { Micros } from '../../../../protocol/events.ts';
@@ -10,20 +10,21 @@ import { taskCondition } from '../../canvas/task-condition.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown } from '../../canvas/task-states.ts';
 import { containerTile, type Detail, type ServiceLook, type Tile, taskTile } from '../tile.ts';
 
-/** A replacement says for this long that it is new. */
+/** A replacement task is labelled "new" for this long. */
 const NEW_FOR: Micros = 20_000_000;
 
-/** The rows that pass the filter. */
+/** The hosts and tasks that pass the user's filter. */
 export type Shown = Pick<Snapshot, 'machines' | 'tasks'>;
 
 interface Options {
   /** A task that has been replaced stays for as long as its container does. */
   keepsReplaced?: boolean;
   detailsOf?(host: MachineView, tile: Tile, task?: TaskView): Detail[];
-  /** Returns the host that shows a task, or null if it waits. By default, a task appears once its assignment has arrived. */
+  /** Returns the host that shows a task, or null if pending. By default, it appears when its assignment arrives. */
   hostOf?(task: TaskView): string | null;
 }
 
+/** Returns the tiles by host name. Tasks that wait for a node are under null. */
 export function tilesByMachine(
   snapshot: Snapshot,
   shown: Shown,
@@ -79,7 +80,7 @@ export function tilesByMachine(
       tile.generation = task.successor ? 'old' : 'new';
     if (hostOf) add(hostOf(task), tile, task);
     else if (!machine || !isUndelivered(task, machine)) add(task.machine, tile, task);
-    // The task waits at the leader, until the mark of its assignment takes over.
+    // The task is shown as pending until its assignment message leaves the leader.
     else if (!isWantedDown(task) && !isTravelling(task, snapshot))
       add(null, { ...tile, label: `${tile.label} → ${machine.name}` });
   }
@@ -101,7 +102,7 @@ export function tilesByMachine(
   return tiles;
 }
 
-/** Returns true while a task's assignment has yet to reach its running host. Of a watched host, only the managers' record is known. */
+/** Returns true until a task's assignment reaches its running host. A real swarm does not report that. */
 function isUndelivered(task: TaskView, machine: MachineView): boolean {
   if (machine.known === 'node' || task.state !== 'assigned' || stopCause(task, machine)) return false;
   return !machine.desiredStates?.[task.id] && !machine.containers.some(({ taskId }) => taskId === task.id);
@@ -112,7 +113,7 @@ const slotOf = (task: TaskView): string => `${task.serviceId}.${hasSlot(task) ? 
 const isTravelling = ({ id }: TaskView, { messages }: Snapshot): boolean =>
   messages.some(({ newTasks, dropped }) => !dropped && newTasks?.includes(id));
 
-/** The versions stay on the tiles until the update's story has gone. */
+/** Returns the service whose image update the caption still describes. Its tiles keep showing their versions. */
 function justUpdated({ story, lastAction }: Snapshot): string | null {
   const phase = story?.phase;
   if (phase?.is === 'monitoring') return lastAction?.rollouts.every(({ image }) => !image) ? null : phase.service;
@@ -120,14 +121,14 @@ function justUpdated({ story, lastAction }: Snapshot): string | null {
   return (update?.is === 'update' || update?.is === 'updating') && update.changes.image ? update.service : null;
 }
 
-/** The task of a node that was removed names no host any more, and a container can be started again after its task has ended. */
+/** Returns true if a container is standalone, its node was removed, or it was restarted after its task ended. */
 function isUnaccounted({ taskId, state, isRerun }: ContainerView, snapshot: Snapshot): boolean {
   if (taskId === null || state !== 'running') return taskId === null;
   const task = taskWithId(snapshot, taskId);
   return isRerun || !task?.machine || task.state === 'complete' || task.state === 'failed';
 }
 
-/** Returns the tasks worth a tile, oldest first: the live ones, and for a while the last one that ended in each slot. */
+/** Returns the live tasks, and for a while the last one that ended in each slot, oldest first. */
 function currentTasks(tasks: readonly TaskView[], now: Micros, isKept: (task: TaskView) => boolean): TaskView[] {
   const visible = tasks
     .filter((task) => isVisible(task, now) || isKept(task))
@@ -136,7 +137,10 @@ function currentTasks(tasks: readonly TaskView[], now: Micros, isKept: (task: Ta
   return visible.filter((task) => !hasEnded(task.state) || lastEnded.get(slotOf(task)) === task);
 }
 
-/** On a node that is off, these would seem to be further replicas: an earlier task of the same slot, and one given up before it arrived. */
+/**
+ * Returns the tasks to hide on nodes that are off, where they would look like extra replicas: earlier tasks of the same
+ * slot, and those given up before they arrived.
+ */
 function untoldLosses(tasks: readonly TaskView[], snapshot: Snapshot): Set<TaskView> {
   const lost = tasks.filter(({ machine }) => machineNamed(snapshot, machine)?.power === false);
   const placeOf = (task: TaskView): string => `${task.machine} ${slotOf(task)}`;
@@ -147,7 +151,7 @@ function untoldLosses(tasks: readonly TaskView[], snapshot: Snapshot): Set<TaskV
   return new Set(lost.filter((task) => !told.has(task)));
 }
 
-/** Scaling down leaves a slot's earlier failures in the task history. They stay on a card only while the service is short of a task. */
+/** Returns true for an old, ended task of a service that lacks no replica. Scaling down leaves these in the history. */
 function isScaledAway(task: TaskView, snapshot: Snapshot): boolean {
   if (!hasEnded(task.state) || !isWantedDown(task) || snapshot.now < task.since + GHOST_MICROS) return false;
   const service = serviceWithId(snapshot, task.serviceId);

@@ -1,4 +1,7 @@
-/** Draws the sides of a partition in a view without arcs. Their titles stand at the top of the lane if that is free, and else below the cards. */
+/**
+ * Renders a network partition in a view that draws no arcs between nodes. Each side's title goes above its cards if
+ * that strip is free, and else below them.
+ */
 import type { JSX } from 'react';
 import type { Box } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
@@ -7,12 +10,12 @@ import { LINE, SMALL_TYPE } from '../sizes.ts';
 import { type Columns, restorePlaces, shoresOf, zoneFramesOf } from './areas.ts';
 import { Islands } from './islands.tsx';
 
-/** A title stands in the middle of its line, or else at its end or its start. */
+/** Horizontal alignments to try: centre, right, left. */
 const ALIGNMENTS = [0.5, 1, 0];
 
 interface Props {
   layout: Columns;
-  /** The boxes that the picture's first line already holds. */
+  /** The boxes in the diagram's first line that the titles must avoid. */
   taken: readonly Box[];
   measure: Measure;
 }

@@ -1,4 +1,4 @@
-/** Draws the tasks that have no node. */
+/** Renders the tray: the row of tiles above the node cards for tasks that have no node yet. */
 import { plural } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';

@@ -1,4 +1,4 @@
-/** Describes the nodes as columns. A view that passes this plan to `frameOf` has its nodes where the Overview has them. */
+/** Orders and describes the nodes for a diagram with one column each, so that all views position them alike. */
 import { DRAWINGS, type Drawing, type RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { nodeOfMachine } from '../../../state/rows.ts';
@@ -16,23 +16,24 @@ import { type NetworkModel, networksOf } from './networks.ts';
 export const MOST_NODES = 12;
 
 export interface ColumnNode extends CardNode {
+  /** What the leader believes about the node, if that differs from the truth. */
   belief: Belief | null;
   /** The index of its side of a partition; -1 if there is none. */
   island: number;
 }
 
-/** A frame depends on nothing else. */
+/** The input of `frameOf`. It has no tasks, so tasks cannot affect the geometry. */
 export interface ColumnPlan {
-  /** Island by island, zone by zone, and managers first. */
+  /** Sorted by partition side ("island"), then by zone, with managers first. */
   nodes: ColumnNode[];
   /** Top to bottom; ingress is last, next to the ports. */
   networks: NetworkModel[];
   zones: Zone[];
   islands: Island[];
-  /** The lane above the cards keeps room for the leader's components. */
+  /** Space is reserved above the cards for the panel of the leader's components. */
   isLeaderOpen: boolean;
   hasRegistry: boolean;
-  /** The drawings that are asked for. */
+  /** The optional overlays that a lesson or the user has turned on. */
   drawings: Drawing[];
 }
 

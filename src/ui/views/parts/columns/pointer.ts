@@ -1,4 +1,4 @@
-/** Handles selection, hover and the context menu for every object in a picture, drawn or painted, at the picture's root. */
+/** Handles selection, hover and the context menu for all objects of a diagram, by event delegation at its root. */
 
 import type { DOMAttributes, MouseEvent } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
@@ -7,7 +7,7 @@ import { showTerminal } from '../../../state/dock.ts';
 import { splitRef } from '../../../state/rows.ts';
 import { objectUnder } from '../../canvas/objects/object-at.ts';
 
-/** Tooltips are portals, whose events bubble through React although they lie outside the picture. */
+/** Returns the event's target, or null in a portal such as a tooltip, whose events also bubble through React. */
 function targetOf({ target, currentTarget }: MouseEvent): Element | null {
   return target instanceof Element && currentTarget.contains(target) ? target : null;
 }

@@ -1,4 +1,4 @@
-/** Remembers the services' looks across changes of view, for containers that outlive the last manager. */
+/** Remembers each service's colour and short name, because its containers can outlive the last manager. */
 
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
@@ -13,7 +13,7 @@ export function serviceLooks({ services }: Snapshot): Map<string, ServiceLook> {
 
 export const knownLooks = new Map<string, ServiceLook>();
 
-/** Returns the looks of the present services and of earlier ones. */
+/** Returns the styles of current and earlier services. */
 export const allLooks = (snapshot: Snapshot): Map<string, ServiceLook> =>
   new Map([...knownLooks, ...serviceLooks(snapshot)]);
 

@@ -1,4 +1,4 @@
-/** Decides how much of the picture's width the sidebar takes. Its content has no say, so that it never moves a node. */
+/** Chooses the sidebar's width from the view's width alone, so that its content never moves a node. */
 
 export interface SidebarWidth {
   /** Includes the margin. */

@@ -1,4 +1,8 @@
-/** Fills a node's card with named tiles of two lines or of one, in files beside their rails. */
+/**
+ * Lays out the tiles (task boxes) of a node's card at a size that shows their names. They form up to three tracks:
+ * columns, or rows in a sideways diagram. Beside each track run the rails, the lines that link tiles to their networks.
+ * Boxes are in diagram pixels.
+ */
 import { groupBy } from '../../../../lib/group-by.ts';
 import type { Box } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
@@ -10,24 +14,22 @@ export interface PlacedTile {
   tile: Tile;
   box: Box;
   face: TileFace;
-  /** The room for the requests that wait, from the tile's corner: below it, or else before it. */
+  /** The box for its queue of waiting requests, relative to the tile's corner: below it, or else to its left. */
   queue?: Box;
-  /** If it counts tasks: all of them. `tile` is the first. */
+  /** Set if it stands for several tasks. `tile` is then the first of them. */
   counted?: Tile[];
 }
 
 export interface TileRoom {
-  /** It includes the rails. */
   box: Box;
-  /** The room that the rails take beside each column of tiles, or below each row if the picture is on its side. */
+  /** The thickness of the rails beside each track. `box` includes them. */
   rails: number;
   isSideways: boolean;
   measure: Measure;
 }
 
-/** In several files, lines look calmer than large tiles, which then serve only names that have to wrap. */
+/** With several tracks, the order is reversed: one-line tiles look calmer, so large ones serve only names that wrap. */
 const SIZES = ['large', 'line'] as const;
-/** A file is a column of tiles, or a row if the picture is on its side. */
 const MOST_FILES = 3;
 /** A narrower tile of two lines would be mostly empty. */
 const LARGE_FROM = 96;
@@ -35,7 +37,7 @@ const LARGE_FROM = 96;
 const BESIDE_FROM = 116;
 const WIDEST_IN_ROW = 168;
 
-/** The ways to give every task its name, best first. The lines of a drawing and the queues are worth a smaller size. */
+/** Yields layout functions to try, best first. Showing detail lines and queues is worth a smaller tile size. */
 export function* namedLayouts(tiles: readonly Tile[]): Generator<(room: TileRoom) => PlacedTile[] | null> {
   const hasExtras = tiles.some(({ details, load }) => details || load === 'server');
   for (const withExtras of hasExtras ? [true, false] : [false]) {
@@ -93,7 +95,7 @@ function inFiles(
   return placed;
 }
 
-/** Shortens each tile that serves requests to its name, so that its queue can stand before it. */
+/** Narrows each tile that serves requests to its name, and puts its queue to its left. Returns null without space. */
 function behindQueues(tiles: PlacedTile[] | null, { measure }: TileRoom): PlacedTile[] | null {
   const servers = tiles?.filter(({ tile }) => tile.load === 'server') ?? [];
   const w = Math.max(...servers.map(({ tile }) => lineWidth(tile, measure))) - 3;
@@ -107,7 +109,7 @@ function behindQueues(tiles: PlacedTile[] | null, { measure }: TileRoom): Placed
   });
 }
 
-/** Returns the room below `tiles` for one queue that all of them share, or null if none serves requests or there is no room. */
+/** Returns the box below `tiles` for one shared queue, or null if none serves requests or there is no space. */
 export function sharedQueue(tiles: readonly PlacedTile[], room: Box): Box | null {
   const y = Math.max(room.y, ...tiles.map(({ box }) => box.y + box.h)) + 6;
   const h = Math.min(QUEUE.most, room.y + room.h - y);

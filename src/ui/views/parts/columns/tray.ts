@@ -1,4 +1,4 @@
-/** Lays out the tray of tasks that have no node. It has one place, at the end of the picture's first line. */
+/** Lays out the tray: the row of tiles for tasks without a node, at the right end of the diagram's first line. */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
@@ -15,10 +15,10 @@ export interface Tray {
 }
 
 const PADDING = 8;
-/** More tasks are counted. */
+/** With more tasks than this, the tray shows counts instead of names. */
 const MOST_NAMED = 3;
 
-/** The title is shortened before a task loses its name. */
+/** Right-aligns the tray in `area`. Its title is shortened before a task loses its name. */
 export function placeTray(pending: readonly Tile[], room: Box, measure: Measure): Tray | null {
   if (pending.length === 0) return null;
   const { gap, height: h } = TILE_SIZES.square;

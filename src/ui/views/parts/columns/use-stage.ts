@@ -1,4 +1,7 @@
-/** Divides the stage into the sidebar and the picture. Every view with columns divides it alike, so that its nodes stay in place. */
+/**
+ * Divides the stage (the part of the page that a view fills) into the sidebar and the diagram, called `picture` here.
+ * All views with node columns use it, so the nodes stay in place when the view changes. Sizes are in CSS pixels.
+ */
 import type { RefObject } from 'react';
 import { useHasLesson } from '../../../state/activity/activity.ts';
 import { useIsPhone } from '../../../state/breakpoints.ts';
@@ -9,9 +12,9 @@ import { type Size, useElementSize } from '../../canvas/element-size.ts';
 import { sidebarWidth } from './sidebar-width.ts';
 
 export interface StageSplit extends Size {
-  /** The sidebar's content stands under the picture. */
+  /** The sidebar's content is below the picture instead of beside it. */
   isStacked: boolean;
-  /** The width beside the picture, which includes `fileWidth`. */
+  /** The sidebar's width. It includes `fileWidth`, the width of the stack file's panel. */
   sidebar: number;
   fileWidth: number;
   /** The height that the picture has on the screen. */
@@ -19,7 +22,7 @@ export interface StageSplit extends Size {
   /** The picture is laid out at this size, and then magnified by `zoom`. */
   picture: Size;
   zoom: number;
-  /** The height of the bar under a stacked picture, and of all that stays in sight there. */
+  /** The height of the Clients bar under a stacked picture. The next field adds all else that stays visible there. */
   barHeight: number;
   kept: number;
   hasServiceBar: boolean;
@@ -28,9 +31,9 @@ export interface StageSplit extends Size {
 
 /** Below this width the sidebar moves under the picture. */
 const STACKED_BELOW = 720;
-/** In free play, nothing else keeps the services in sight, so a small cluster has its sidebar for longer. So it has in a low lesson. */
+/** A small cluster keeps its sidebar down to these widths: outside lessons, and in a lesson with a low window. */
 const SMALL = { nodes: 5, stackedBelow: 700, lowStackedBelow: 590 } as const;
-/** A lower picture needs the room of the Clients bar. */
+/** Below this height, the Clients bar gives its space to the picture. */
 const LOW_BELOW = 300;
 /** A picture that is larger in both directions is magnified, in steps of a quarter. */
 const USUAL = { width: 1200, height: 420 } as const;

@@ -1,4 +1,4 @@
-/** Frames the nodes that share a label's value. */
+/** Renders a frame with a title and a power button around each zone: the nodes that share a label's value. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Tooltip } from '../../../components/tooltip.tsx';

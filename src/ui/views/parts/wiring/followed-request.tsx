@@ -1,4 +1,4 @@
-/** Draws a request along the rails and lanes. The Overview loads it with the first request that is followed. */
+/** Draws the request that the user steps through ("follows") on top of a column diagram. It is loaded lazily. */
 import { t } from '@lingui/core/macro';
 import { Server, SquareTerminal } from 'lucide-react';
 import type { JSX } from 'react';
@@ -15,11 +15,11 @@ import './followed-request.css';
 
 interface Props {
   layout: WiredLayout;
-  /** The numbers and the packet's label keep off these where they can. */
+  /** The step numbers and the packet's label avoid these boxes where they can. */
   obstacles: readonly Box[];
   /** The height at the lower edge that is covered. */
   inset?: number;
-  /** It is drawn while no request is followed. */
+  /** A request to draw while none is followed. */
   atRest?: Followed | null;
 }
 
@@ -61,7 +61,7 @@ export default function FollowedRequest({ layout, obstacles, inset = 0, atRest }
   );
 }
 
-/** Returns the boxes of a step's places. Of a node, only the name has to stay in sight. */
+/** Returns the boxes that a step passes, which labels must not cover. Of a node, only its name counts. */
 function endsOf(layout: WiredLayout, step: RequestStep): Box[] {
   return placesOf(step).flatMap((place) => {
     const box = boxOf(layout, place);
@@ -73,7 +73,7 @@ function endsOf(layout: WiredLayout, step: RequestStep): Box[] {
   });
 }
 
-/** The number of a load balancer's choice stands on the corner of its box. */
+/** Returns the position of a load-balancing step's number, on the balancer's corner. Undefined for other steps. */
 function numberAt(layout: WiredLayout, { kind, way, network }: RequestStep): Point | undefined {
   const end = way.at(-1)!;
   const balancer = kind === 'balance' && end.is === 'balancer' ? layout.cards.get(end.machine)?.balancer : undefined;

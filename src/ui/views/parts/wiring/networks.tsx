@@ -1,4 +1,7 @@
-/** Each overlay network as a named lane through the nodes that are on it. Inside a node, it is one rail with a socket for each task. */
+/**
+ * Draws the overlay networks. Each is a lane: a line through the cards (boxes) of the nodes. Inside a card, a rail
+ * branches off the lane, with a small square socket for each attached task.
+ */
 
 import { t } from '@lingui/core/macro';
 import { Lock } from 'lucide-react';
@@ -24,7 +27,7 @@ function networkHint({ name, position }: NetworkModel): string {
     : t`Overlay network ${name}. The containers on this line can reach each other by name, as long as their nodes can reach each other.`;
 }
 
-/** Returns the lane's stretch through a card. It reaches halfway to a neighbour on the same side of a partition. */
+/** Returns a lane's part through a card. It reaches halfway to a neighbour on the same side of a partition. */
 function stretchOf(layout: WiredLayout, cards: readonly WiredCard[], index: number, lane: number): Polyline {
   const [before, own, after] = [-1, 0, 1].map((step) => {
     const card = cards[index + step];

@@ -1,4 +1,7 @@
-/** Gives every place of a request a shape, so that nothing comes or goes from one step to the next. */
+/**
+ * Adds the containers and ports of a request's route to the diagram, even those that no longer exist, so that nothing
+ * appears or vanishes while the user steps through it. A `Place` is a stop on the route, and a `Party` is a container.
+ */
 import { t } from '@lingui/core/macro';
 import type { Party, Place, RequestStep } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
@@ -43,7 +46,7 @@ export function withParties<Node extends WiredNode>(
   };
 }
 
-/** Returns a tile for a container by its own record, or for one that is gone. */
+/** Returns a tile for a container on the route, or a "Not running" placeholder if it is gone. */
 export function partyTile(party: Party, snapshot: Snapshot, looks: ReadonlyMap<string, ServiceLook>): Tile {
   const host = machineNamed(snapshot, party.machine);
   const container = host?.containers.find(({ id }) => id === party.container);

@@ -1,21 +1,24 @@
-/** Lays out a node's published ports: each has a box of its own on the card's far edge, as far as there is room. */
+/**
+ * Lays out the labels of a node's published ports along the bottom edge of its card, or the right edge if the diagram
+ * is sideways. Coordinates are diagram pixels.
+ */
 
 import type { Box, Point } from '../../../state/geometry.ts';
 import { PORT_STRIP } from '../columns/frame.ts';
 import { SMALL_TYPE, TARGET } from '../sizes.ts';
 import type { WiredNode } from './wired-node.ts';
 
-/** Its point is the centre of its box. */
+/** `x` and `y` are the centre of the label. */
 export interface PlacedPort extends Point {
   width: number;
   label: string;
-  /** Several if the box also counts the ports that have no room. */
+  /** The port numbers. There are several if the label also counts those that do not fit. */
   numbers: number[];
-  /** `unpublished`: the node lacks it, or a followed request dials it all the same. */
+  /** `unpublished`: the swarm publishes it or the shown request connects to it, but this node does not listen. */
   mode: 'ingress' | 'host' | 'unpublished';
 }
 
-/** Every character of the label's typeface is this wide. */
+/** The label's font is monospaced. */
 const CHARACTER = SMALL_TYPE * 0.6;
 const GAP = 5;
 

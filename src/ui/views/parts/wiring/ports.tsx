@@ -1,4 +1,4 @@
-/** The published ports on the nodes' far edges, and the clients' line to them. */
+/** Renders the published ports on the edges of the node cards, and the lines that lead to them from the clients. */
 import { t } from '@lingui/core/macro';
 import type { ComponentProps, JSX } from 'react';
 import { Tooltip } from '../../../components/tooltip.tsx';
@@ -42,7 +42,7 @@ interface Props {
   port: PlacedPort;
   /** Makes it a button. `hint` says what a click does. */
   action?: (ComponentProps<'button'> & { hint: string }) | undefined;
-  /** The request in the picture passes it, although it is not followed. */
+  /** Highlights the port for a request that is drawn but not being stepped through. */
   isPassed?: boolean;
 }
 

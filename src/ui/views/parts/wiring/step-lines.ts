@@ -1,6 +1,7 @@
 /**
- * The way of a followed request's steps through a layout. Only a packet on an overlay network runs along that network's line. Any
- * other crosses the lines, and goes from node to node along the clients' line.
+ * Computes the line of each step of a request, in diagram pixels. A step's `way` lists its stops (`Place`). A packet on
+ * an overlay network runs along that network's lane, the line through all node cards. Any other packet crosses the
+ * lanes, and goes between nodes along the clients' line. The code assumes an upright diagram (see `frame.ts`).
  */
 import type { Place, RequestStep, RequestStory } from '../../../../protocol/request-story.ts';
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
@@ -16,6 +17,7 @@ import { level, onFarEdge, placedWith, portPoint, wayFrom } from './ways.ts';
 import type { WiredCard, WiredLayout } from './wired-layout.ts';
 
 const INTERNET = { w: 76, h: 22 } as const;
+/** Where a host's own packets leave its card, as a fraction of the ports' edge, and the size of the icon there. */
 const DOOR = { share: 0.04, size: 22 } as const;
 /** From a corner to a line that leaves the box there. */
 const INSET = 8;
@@ -41,13 +43,13 @@ export function boxOf(layout: WiredLayout, place: Place): Box | undefined {
   return port ? portBox(port) : card.box;
 }
 
-/** Returns the box for the mark of a host itself, such as its shell. It stands where the host's packets leave its card. */
+/** Returns the box of the icon for a host itself, such as its shell. */
 export function doorOf(layout: WiredLayout, place: Place): Box | undefined {
   const card = cardOf(layout, place);
   return card && boxAround(onFarEdge(layout, card, DOOR.share), DOOR.size);
 }
 
-/** A host that has been deleted has no card, so the line leaves its places out. */
+/** Returns the line that a step's packet travels. Stops on deleted hosts are skipped. */
 export function stepLine(layout: WiredLayout, story: RequestStory, step: RequestStep): Polyline {
   const way = step.way.filter((place) => !('machine' in place) || cardOf(layout, place));
   const network = layout.model.networks.find(({ name }) => name === step.network)?.id;
@@ -84,14 +86,14 @@ export function stepLine(layout: WiredLayout, story: RequestStory, step: Request
   return points.filter(({ x, y }, index) => x !== points[index - 1]?.x || y !== points[index - 1]?.y);
 }
 
-/** A load balancer stands where the request first meets its network, so that no packet seems to make a detour to it. */
+/** Returns the previous stop on the same node. The balancer is drawn where that meets the lane, to avoid a detour. */
 function beforeBalancer({ steps }: RequestStory, { exchange }: RequestStep, machine: string): Place | undefined {
   const places = steps.flatMap((step) => (step.exchange === exchange ? step.way : []));
   const before = places[places.findIndex((place) => place.is === 'balancer' && place.machine === machine) - 1];
   return before && 'machine' in before && before.machine === machine ? before : undefined;
 }
 
-/** A packet comes into a load balancer where it has met the lane, and leaves it on the side of its `goal` on that lane. */
+/** Returns the path from a balancer to the lane: on the side of `destination`, or else where the packet arrived. */
 function wayFromBalancer(layout: WiredLayout, box: Box, arrival: Point, goal?: Point): Polyline {
   const { x, y, w, h } = turned(layout, box);
   const met = turned(layout, arrival);
@@ -124,7 +126,7 @@ function detours(layout: WiredLayout, start: Point, end: Point): Polyline {
   return (from.x < to.x ? corners : corners.toReversed()).map((corner) => turned(layout, corner));
 }
 
-/** Joins two ways that end on one line. */
+/** Joins two paths that end on the same line, by reversing the second. */
 const joined = (out: Polyline, back: Polyline): Polyline => [...out, ...back.toReversed()];
 
 function wayToOverlay(layout: WiredLayout, place: Place, network: string): Polyline {
@@ -135,7 +137,7 @@ function wayToOverlay(layout: WiredLayout, place: Place, network: string): Polyl
   return place.is === 'port' ? wayOut(layout, place, lane) : [level(layout, onFarEdge(layout, card, 0.5), lane)];
 }
 
-/** Returns the way from a place to the line at `across`, or else to the clients' line. */
+/** Returns the path from a place to the horizontal line at y = `across`, by default the clients' line. */
 function wayOut(layout: WiredLayout, place: Place, across?: number): Polyline {
   if (place.is === 'client') return layout.clientWay;
   const card = cardOf(layout, place);
@@ -156,7 +158,7 @@ function wayOut(layout: WiredLayout, place: Place, across?: number): Polyline {
   return across === undefined ? [...way, level(layout, door, layout.tasksEnd + 2), to(door)] : way;
 }
 
-/** Returns the middle of the longest stretch on the step's network. Half-way can be where the packet only crosses another. */
+/** Returns the middle of the longest segment on the step's lane, as a fraction of `line`. */
 function shareOnNetwork(layout: WiredLayout, step: RequestStep, line: Polyline): number {
   const lane = layout.lanes.get(layout.model.networks.find(({ name }) => name === step.network)?.id ?? '');
   const upright = line.map((point) => turned(layout, point));
@@ -171,7 +173,7 @@ function shareOnNetwork(layout: WiredLayout, step: RequestStep, line: Polyline):
     : usualRest(step);
 }
 
-/** Returns the share of its line at which a packet rests. It is dropped at a partition, at the edge of a node, or at the end. */
+/** Returns the fraction of its line at which a packet stops. A drop is at a partition, a node's edge or the end. */
 export function restShare(layout: WiredLayout, story: RequestStory, step: RequestStep): number {
   const line = stepLine(layout, story, step);
   if (step.kind !== 'drop') return shareOnNetwork(layout, step, line);

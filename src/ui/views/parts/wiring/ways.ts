@@ -1,4 +1,7 @@
-/** The ways along the networks: from a task over its rail to a lane, and from the clients to a port. */
+/**
+ * Computes paths in a column diagram, in its pixels. A lane is a network's line through all node cards, and a rail
+ * links a card's tiles (tasks) to a lane. `across` is a y coordinate, or x in a sideways diagram.
+ */
 import type { Point } from '../../../state/geometry.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
 import { turned } from '../columns/frame.ts';
@@ -8,23 +11,23 @@ import type { Tile } from '../tile.ts';
 import { portOf } from './port-boxes.ts';
 import type { WiredCard, WiredLayout } from './wired-layout.ts';
 
-/** Returns the point of the line at `across` that is level with a point, along the row of nodes. */
+/** Projects a point onto the line at `across`. */
 export const level = (layout: WiredLayout, point: Point, across: number): Point =>
   turned(layout, { x: turned(layout, point).x, y: across });
 
-/** Returns the point at a `share` of a card's far edge, on which its ports are. */
+/** Returns the point at a `fraction` of the card's edge that has the ports. */
 export function onFarEdge(layout: WiredLayout, { box }: WiredCard, share: number): Point {
   const { x, y, w, h } = turned(layout, box);
   return turned(layout, { x: Math.round(x + w * share), y: y + h });
 }
 
-/** A port without a box is near the end of the edge, where it cannot be taken for another. */
+/** Returns a port's position. One without a label is near the end of the edge, where it cannot be taken for another. */
 export function portPoint(layout: WiredLayout, card: WiredCard, port: number | undefined): Point {
   const { x, y } = portOf(card.ports, port) ?? onFarEdge(layout, card, card.ports.length > 0 ? 0.88 : 0.5);
   return { x, y };
 }
 
-/** Returns the way from a tile to the line at `across`: through its socket on a network's rail, or else close by the tiles. */
+/** Returns the path from a tile to the line at `across`: along the network's rail, or else close to the tiles. */
 export function wayFrom(
   layout: WiredLayout,
   card: WiredCard,

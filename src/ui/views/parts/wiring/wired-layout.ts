@@ -1,4 +1,7 @@
-/** Describes columns whose tasks and ports are connected to the networks. The Overview and the Network view each lay one out. */
+/**
+ * Types and helpers for a column diagram with its networks drawn in ("wired"), as in the Overview and the Network view.
+ * A card is a node's box, a tile is a task's box, and a rail is a line in a card that links tiles to a network.
+ */
 import type { CSSProperties } from 'react';
 import type { Box } from '../../../state/geometry.ts';
 import type { CardHead } from '../card-head.ts';
@@ -31,7 +34,7 @@ export interface WiredLayout extends Columns {
 /** Up to this many networks have the same rail in every card. */
 const FEW_NETWORKS = 3;
 
-/** Chooses a card's rails. `room` is the width that they take beside its tasks, or the height below them on its side. */
+/** Chooses a card's rails. `room` is their total width beside the tiles, or their height if the diagram is sideways. */
 export function railsOf(
   { tiles }: WiredNode,
   body: Box,
@@ -45,13 +48,13 @@ export function railsOf(
   return { rails, railPitch, room: rails.length > 0 ? rails.length * railPitch + (isSideways ? 0 : -1) : 0 };
 }
 
-/** Returns the part of a card that lies before the networks. */
+/** Returns the size of a card without the strip through which the networks run. */
 export function innerSize({ boxes: [first], isSideways, tasksEnd }: Frame): Pick<Box, 'w' | 'h'> {
   const { x = 0, y = 0, w = 0, h = 0 } = first ?? {};
   return isSideways ? { w: tasksEnd - x, h } : { w, h: tasksEnd - y };
 }
 
-/** The networks run through a well at a card's far end. */
+/** Returns the CSS variables that shade the strip of a card through which the networks run. */
 export function wellStyle({ lanes, tasksEnd, isSideways }: Frame, card: Box): CSSProperties {
   const split = `${tasksEnd + 3 - (isSideways ? card.x : card.y)}px`;
   return lanes.size > 0

@@ -30,7 +30,7 @@ export interface WiredNode extends ColumnNode, Ports {
   tiles: Tile[];
   /** The ids of the networks that it is on. */
   networks: string[];
-  /** The ports that the request in the picture dials here, published or not. */
+  /** The ports to which the shown request connects on this node, published or not. */
   dialledPorts?: number[];
 }
 
@@ -43,7 +43,7 @@ export function wiredNode(column: ColumnNode, tiles: Tile[], plan: ColumnPlan, s
     address,
     isInSwarm,
     isReachable: isAlive(machine) && cable,
-    // An island's networks end at its shore, and work within it.
+    // Overlay networks still work within each side of a partition, so its cut links are ignored.
     isConnected: !isOffOverlay(plan.islands.length > 0 ? { ...snapshot, links: [] } : snapshot, machine),
     blockedPorts: machine.closedPorts.flatMap(({ port, protocol }) => (protocol === 'tcp' ? port : [])),
     tiles,
