@@ -1,6 +1,6 @@
 /**
- * Draws a layout. From back to front: the areas behind the cards, cards, lines, tiles and labels, flights. Each part names its
- * `data-layer` and each control its `data-control`, so that a lesson can hide them without moving anything.
+ * Renders the Overview's diagram from a computed layout. From back to front: backgrounds, node cards, lines, task tiles
+ * and labels, moving messages. Lessons hide parts by their `data-layer` or `data-control` attribute.
  */
 
 import { t } from '@lingui/core/macro';
@@ -146,7 +146,7 @@ function NodeFlags({ labels }: { labels: StandingLabels }): JSX.Element | null {
   );
 }
 
-/** On its side, the picture has no room for it, and the terminal's suggestions say the same. */
+/** Says how to create a swarm. A sideways diagram has no space for it, and the terminal suggests the same. */
 function NoSwarmHint({ layout: { title, boxes, model, isSideways } }: { layout: Layout }): JSX.Element | null {
   const first = model.nodes.find(({ tone }) => tone === 'outside');
   // The caption says how to create the first machine, and a host that is off or still in a swarm cannot create one.

@@ -1,4 +1,4 @@
-/** A picture that has to scroll shows the node at which the story, or a followed request, is now. */
+/** Scrolls a diagram that is too tall to the node that the caption, or the current step of a request, is about. */
 import { type RefObject, useEffect } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
 import { followedIn } from '../../state/followed.ts';

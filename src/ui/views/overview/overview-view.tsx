@@ -1,4 +1,7 @@
-/** The Overview: the sidebar, and the cluster as cards. A cluster that is too large for cards is shown on the zoomable map instead. */
+/**
+ * The Overview: a sidebar, and a diagram ("picture") with one card per node, or a zoomable map for a large cluster. On
+ * a narrow stage (the view's area), the sidebar's content is stacked below the diagram.
+ */
 
 import { type JSX, type ReactNode, Suspense, useMemo } from 'react';
 import { lazyWithRetry } from '../../components/lazy.tsx';

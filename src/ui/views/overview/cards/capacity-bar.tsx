@@ -1,4 +1,4 @@
-/** A node's capacity as a vessel that its tasks' reservations fill. A task that does not fit sticks out of it. */
+/** Renders a node's capacity as a bar that its tasks' reservations fill. A task that does not fit sticks out of it. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useHueStyle } from '../../canvas/hue-style.ts';

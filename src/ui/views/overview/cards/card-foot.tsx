@@ -1,4 +1,4 @@
-/** Draws what stands at the foot of a card: missed heartbeats, its certificate, reservations, cores, volumes, secrets, configs and labels. */
+/** Renders the footer of a node's card: the items, such as volumes, that `layout/footer-items.ts` has chosen. */
 import { t } from '@lingui/core/macro';
 import { Badge, BadgeCheck, FileCog, Heart, HeartOff, KeyRound, Tag } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';

@@ -1,4 +1,4 @@
-/** A node's card in the Overview, with its tasks and its fixtures. */
+/** Renders a node's card in the Overview: its tasks, their shared request queue and its footer. */
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';

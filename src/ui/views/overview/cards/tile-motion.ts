@@ -1,11 +1,11 @@
-/** Animates tiles from one layout to the next. A task never changes its node, so a tile only appears, or shifts within its card. */
+/** Animates tiles (task boxes) between layouts. Tasks never change node, so a tile appears or shifts in its card. */
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { useCluster } from '../../../state/cluster-store.ts';
 import type { Point } from '../../../state/geometry.ts';
 import { appear, shiftFrom } from '../../../state/layout-motion.ts';
 import type { Layout } from '../layout/layout.ts';
 
-/** Counted from the corner of its card, or of the tray, where `node` is null. */
+/** A position relative to the tile's card, or to the tray of pending tasks if `node` is null. */
 interface Place extends Point {
   node: string | null;
 }

@@ -10,7 +10,7 @@ import type { HeldVolume } from '../model/holdings.ts';
 interface Props {
   volume: HeldVolume;
   isLarge?: boolean;
-  /** The words that have room. */
+  /** The texts that the layout has found space for. */
   name?: string;
   state?: string;
 }

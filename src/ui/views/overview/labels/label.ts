@@ -1,18 +1,21 @@
-/** The labels of the Overview that stand still, before and after the label pass. */
+/** Types for the Overview's static labels. A `LabelRequest` lists candidate boxes, and placement picks one or none. */
 import type { Box } from '../../../state/geometry.ts';
 import type { Label, Obstacle } from '../../canvas/labels/place-labels.ts';
 
-/** The earlier kinds choose their places first. */
+/**
+ * In order of priority: the button that ends a partition, a partition side's title, the scheduler's verdict, the
+ * leader's belief, a lesson's goal, the Raft title, the cross on a broken link, and the name of a kind of message.
+ */
 export const LABEL_KINDS = ['restore', 'island', 'rank', 'belief', 'flag', 'raft', 'cross', 'mark'] as const;
 
-/** A place, with the wording that fits it. */
+/** A candidate box, with the text that fits it. */
 export interface Wording extends Box {
   text: string;
 }
 
 interface Subject {
   kind: (typeof LABEL_KINDS)[number];
-  /** A host, an island's index, a link or a mark. */
+  /** What it labels: a host, the index of a partition side, a link or a kind of message. */
   of: string;
 }
 
@@ -21,7 +24,7 @@ export type PlacedLabel = Subject & Wording;
 
 export interface StandingLabels {
   all: PlacedLabel[];
-  /** The objects and labels that a travelling label must not cover. */
+  /** The boxes that a moving label must not cover. */
   occupied: Obstacle[];
   bounds: Box;
 }

@@ -1,3 +1,7 @@
+/**
+ * Proposes positions for the labels in the strip above the node cards, which holds the arcs (links between nodes): the
+ * Raft or partition titles, the Restore button, crosses on broken links, and the names of messages.
+ */
 import type { Box } from '../../../state/geometry.ts';
 import { lengthOf, type Measure, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { restorePlaces, shoresOf, wallsOf } from '../../parts/columns/areas.ts';
@@ -29,7 +33,7 @@ export function laneLabels(layout: Layout, measure: Measure): Wish[] {
   return [...titles(layout, measure), ...restoreButton(layout, measure), ...crosses, ...markNames(layout, measure)];
 }
 
-/** Yields places that are centred on a line, starting at `share` of its length. */
+/** Yields boxes centred on a line: first at `fraction` of its length, then alternately after and before that. */
 export function* along(line: Polyline, share: number, label: Omit<Wording, 'x' | 'y'>): Generator<Wording> {
   const length = lengthOf(line);
   for (let shift = 0; shift < length; shift = shift > 0 ? -shift : 6 - shift) {
@@ -68,7 +72,7 @@ function restoreButton(layout: Layout, measure: Measure): Wish[] {
   return wallsOf(layout).length > 0 ? [{ kind: 'restore', of: '', places: restorePlaces(layout, measure) }] : [];
 }
 
-/** In a low lane, or on its side, the arcs have no room for words. */
+/** Names the kinds of messages on the arcs. A low strip or a sideways diagram has no space for that. */
 function markNames(layout: Layout, measure: Measure): Wish[] {
   const { named, leader, nodes, isSending } = layout.model;
   if (

@@ -1,4 +1,4 @@
-/** The labels that are about one node: the leader's belief, the scheduler's verdict and a lesson's flag. */
+/** Proposes positions for a node's labels: the leader's belief, the scheduler's verdict and a lesson's goal. */
 
 import { t } from '@lingui/core/macro';
 import type { GoalFlag } from '../../../../course/goals/goal-flags.ts';
@@ -38,10 +38,7 @@ export function nodeLabels(layout: Layout, measure: Measure, flags: readonly Goa
   });
 }
 
-/**
- * Upright, a label stands above its card and within its width: on the edge if it can, and else higher. On its side, it lies in the
- * card's free space.
- */
+/** Yields a label's candidates: above an upright card, lowest first, or in the free space of a sideways one. */
 function* placesAt(
   { isSideways, tasksEnd }: Layout,
   { box }: Card,

@@ -1,4 +1,4 @@
-/** Collects the Overview's objects and labels for the one pass that places them. */
+/** Places the Overview's static labels in one pass, clear of each other and of the node cards' contents. */
 import type { GoalFlag } from '../../../../course/goals/goal-flags.ts';
 import { type Box, overlaps } from '../../../state/geometry.ts';
 import { lengthOf, type Measure, pointAlong } from '../../canvas/geometry.ts';
@@ -35,7 +35,7 @@ export function standingLabels(layout: Layout, measure: Measure, flags: readonly
 
 const avoidsLines = ({ kind }: Wish): boolean => kind === 'belief' || kind === 'mark';
 
-/** Returns the arcs as closely spaced points, and the band of the lanes. */
+/** Returns obstacles for the lines: points along the arcs between nodes, and one box over the network lines. */
 function linesOf(layout: Layout): Box[] {
   const points = linksOf(layout.model).flatMap(({ from, to }) => {
     const arc = arcOf(layout, from, to) ?? [];
@@ -78,7 +78,7 @@ function objectsOf(layout: Layout, measure: Measure): Obstacle[] {
   const tools = isSideways ? null : { x: width - 40, y: 0, w: 40, h: 26 };
   return [
     ...[...cards.values()].flatMap((card) => partsOf(card, measure)),
-    // On its side, a message takes their line.
+    // In a sideways diagram, a message's label takes the line of the network names.
     ...(isSideways && layout.model.isSending ? [] : names),
     ...zoneFramesOf(layout).map(({ bar }) => bar),
     ...[tools, tray?.box, openLeader, registry].filter((box) => box !== null && box !== undefined),

@@ -1,4 +1,7 @@
-/** Places the labels of messages and requests in the room that the standing labels have left. */
+/**
+ * Places the labels of moving messages and requests ("sprites") clear of the static labels, in diagram pixels. `lane`
+ * is the strip above the node cards, and a sprite's `glide` animates it between two ticks.
+ */
 
 import type { Box, Point } from '../../../state/geometry.ts';
 import type { Measure, Polyline } from '../../canvas/geometry.ts';
@@ -10,9 +13,9 @@ import type { StandingLabels } from './label.ts';
 import { along } from './lane-labels.ts';
 
 export interface TravellingLabel extends Sprite {
-  /** The picture can do without it, so it does not look far for room. */
+  /** The label may be dropped, so only nearby positions are tried. */
   isOptional?: boolean;
-  /** A message's label stays in the lane. Without room where the message is, it takes another part of its way. */
+  /** A message's path. Its label stays in `lane`, and moves along this path if its own position is taken. */
   way?: Polyline;
 }
 
@@ -26,7 +29,7 @@ const HEIGHT = 22;
 const CROSS = 18;
 const KEY_WIDTH = 18;
 
-/** Earlier sprites choose first, and crosses last. A label without room shrinks to a dot, and such a cross is left out. */
+/** Places labels in order, crosses last. Without space, a label becomes a dot and a cross is left out. */
 export function placeTravelling(sprites: readonly TravellingLabel[], room: LabelRoom): Sprite[] {
   const { occupied, bounds } = room.labels;
   const wishOf = (sprite: TravellingLabel, at: Point, isPassing = false): Label => ({
@@ -84,7 +87,7 @@ export interface Note {
   box: Box;
 }
 
-/** Places words that stand still in a `line` of their own. They begin or end beside `door`, where a cross may stand. */
+/** Places static text within the box `line`. It begins or ends beside `anchor`, where a cross may be drawn. */
 export function placeNote(words: string, door: Point, line: Box, measure: Measure): Note {
   const text = words.replace('✕ ', '');
   const w = measure(text, SMALL_TYPE, 600);
@@ -93,6 +96,7 @@ export function placeNote(words: string, door: Point, line: Box, measure: Measur
   return { text, box, at: centreOf(box) };
 }
 
+/** Reduces a sprite to a dot, or to a cross if it has failed. */
 export function shrunk(sprite: Sprite): Sprite {
   const hasFailed = sprite.text?.startsWith('✕');
   return hasFailed ? { ...sprite, text: '✕', className: 'overview-flight failed cross' } : { ...sprite, text: '' };

@@ -1,4 +1,4 @@
-/** The control plane: a band behind the managers, and an arc from the leader to each node or between managers that elect one. */
+/** Renders a band behind the managers, and an arc (a curve above the node cards) per Raft link or session. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { boxStyle, pathOf } from '../../canvas/geometry.ts';

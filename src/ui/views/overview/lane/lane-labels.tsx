@@ -1,4 +1,4 @@
-/** Draws the labels of the control plane: the state of Raft, and for each node the leader's belief and its rank. */
+/** Renders the control plane's labels: Raft's state, message names, the leader's beliefs, the scheduler's verdicts. */
 
 import { t } from '@lingui/core/macro';
 import { Ban, Crown, X } from 'lucide-react';

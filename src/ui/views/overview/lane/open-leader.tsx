@@ -1,4 +1,4 @@
-/** The inside of the leader, above its card: four components, and what each has done with the newest task, or else a service's loop. */
+/** Renders the leader's panel: what its four components did with the newest task, or a reconciliation loop. */
 import { t } from '@lingui/core/macro';
 import { Ban, Check, ChevronRight, Hourglass } from 'lucide-react';
 import type { JSX } from 'react';
@@ -23,7 +23,7 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
   ];
   const fits = (text: string): boolean => measure(text, SMALL_TYPE, 400) + 29 <= box.w / COMPONENTS;
   const foot = footOf(layout, card);
-  // The neck leaves the box as near to the leader's badge as it can.
+  // A triangle points from the panel to the leader's badge, starting as near to it as possible.
   const neck = Math.min(foot.x, box.x + box.w - 16);
   return (
     <div data-layer="managers">

@@ -1,11 +1,14 @@
-/** The arcs between the nodes' badges. One arc joins the leader to each node, and carries all that the two exchange. */
+/**
+ * Computes the arcs: the curved lines above the cards that join two nodes' role badges. One arc carries all messages
+ * between its nodes. The code works in upright diagram pixels, and swaps the axes at the end if sideways.
+ */
 import type { Point } from '../../../state/geometry.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
 import { turned } from '../../parts/columns/frame.ts';
 import type { Card, Layout } from './layout.ts';
 
 const SEGMENTS = 12;
-/** The arcs of more workers than this share one trunk. */
+/** With more workers than this, their arcs merge into one horizontal trunk. */
 const FEW_WORKERS = 2;
 
 /** Returns the point of a node's badge at which its arcs end, for an upright picture. */
@@ -14,7 +17,7 @@ export function footOf(layout: Layout, { box, head: { badge } }: Card): Point {
   return { x: x + w / 2, y: y - 2 };
 }
 
-/** Returns the way from one node to another, the same in both directions; null unless they are two cards of the picture. */
+/** Returns the arc between two hosts, with the same shape in both directions. Null unless both have their own card. */
 export function arcOf(layout: Layout, from: string, to: string): Polyline | null {
   const [a, b] = [layout.cards.get(from), layout.cards.get(to)];
   if (!a || !b || a === b) return null;
@@ -26,7 +29,7 @@ export function arcOf(layout: Layout, from: string, to: string): Polyline | null
   const feet = [a, b, ...spanned].map((card) => footOf(layout, card).x);
   const distance = Math.abs(end.x - start.x);
   const highest = start.y - layout.arcTop;
-  // Rising with more than the root of their width, the arcs of one node nest without crossing.
+  // The height grows a little faster than the square root of the width, so one node's arcs nest without crossing.
   const share = isOnTrunk ? 1 : (hasTrunk ? 0.78 : 1) * (distance / (Math.max(...feet) - Math.min(...feet))) ** 0.55;
   const rise = isOnTrunk ? highest : Math.min(highest * share, distance / 2);
   const neighbours = Math.abs(footOf(layout, cards[1]!).x - footOf(layout, cards[0]!).x);

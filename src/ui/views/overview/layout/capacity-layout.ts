@@ -1,4 +1,4 @@
-/** Lays out a node's reservations to scale. */
+/** Lays out a node's capacity bar, with one block per reservation. `x` and `w` are pixels along the bar. */
 import { t } from '@lingui/core/macro';
 import type { Measure } from '../../canvas/geometry.ts';
 import { SMALL_TYPE } from '../../parts/sizes.ts';
@@ -13,12 +13,12 @@ export interface PlacedBlock extends Block {
 export interface CapacityPlan {
   capacity: Capacity;
   text: string;
-  /** Of the vessel. */
+  /** The width that stands for the node's whole capacity. */
   width: number;
   blocks: PlacedBlock[];
 }
 
-/** The share of the card's width that the vessel keeps beside a task that does not fit. A larger task ends at the card's edge. */
+/** The bar's share of the card's width when a task sticks out of it. A larger task is cut off at the card's edge. */
 const VESSEL = { least: 0.6, most: 0.9 } as const;
 
 export function planCapacity(capacity: Capacity, inner: number, measure: Measure): CapacityPlan {

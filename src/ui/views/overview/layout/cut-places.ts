@@ -1,4 +1,4 @@
-/** Finds where the picture's network can be cut by a click: at a node's cables, and in the gaps between the cards. */
+/** Computes the click targets for network faults, in diagram pixels: nodes' cables and the gaps between cards. */
 import type { Box, Point } from '../../../state/geometry.ts';
 import { turned } from '../../parts/columns/frame.ts';
 import { TARGET } from '../../parts/sizes.ts';
@@ -11,7 +11,7 @@ export interface Cable {
   box: Box;
 }
 
-/** A host has one cable. The picture draws it as its arc, and as the lines from its ports to the clients. */
+/** Returns the targets for a host's one cable, which is drawn as its arc and as its ports' lines to the clients. */
 export function cablesOf(layout: Layout, card: Card): Cable[] {
   const from = ({ x, y }: Point, h: number): Box => turned(layout, { x: x - TARGET / 2, y, w: TARGET, h });
   const { node, ports } = card;
@@ -32,9 +32,9 @@ export function cablesOf(layout: Layout, card: Card): Cable[] {
 
 export interface Gap {
   box: Box;
-  /** The hosts of its island that stand before it. */
+  /** The hosts before the gap that are on the same side of any existing partition. */
   side: string[];
-  /** It lies between two islands. */
+  /** A partition already runs through this gap. */
   isCut: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** Chooses and words what stands at the foot of a card, below its tasks: missed heartbeats, volumes, secrets, cores, labels and what a drawing adds. */
+/**
+ * Chooses the items in the footer of a node's card, below its tasks, and the texts that fit: missed heartbeats,
+ * volumes, secrets, cores, labels (`plate`) and the lines of optional overlays. Sizes are in pixels.
+ */
 import { t } from '@lingui/core/macro';
 import { fitting, type Ruler, rulerOf } from '../../canvas/fit-words.ts';
 import type { Measure } from '../../canvas/geometry.ts';
@@ -13,7 +16,7 @@ import { type CapacityPlan, planCapacity } from './capacity-layout.ts';
 type Unsized = {
   key: string;
   h: number;
-} /** Where the words have no room beside the hearts, they stand below them. */ & (
+} & (
   | { is: 'missed'; count: number; limit: number; hearts: number; text: string }
   | { is: 'certificate'; state: NonNullable<Holdings['certificate']>; lines: string[] }
   | { is: 'detail'; detail: Detail }
@@ -29,14 +32,14 @@ type Unsized = {
 
 export type Fixture = Unsized & { w: number };
 
-/** The distance between two fixtures that share a line. */
+/** The gap between two items on one line. */
 export const FIXTURE_GAP = 8;
 /** The width of an icon before a line, and of a large volume. */
 const ICON = { line: 18, large: 38 } as const;
 const HEART = 15;
 const VOLUMES_NAMED = 2;
 
-/** Returns those that fit into `room`, the most important first, and their height. On its side, they share lines. */
+/** Returns the items that fit, most important first, and their height. In a sideways card they share lines. */
 export function fixturesOf(
   node: NodeModel,
   room: { w: number; h: number; isSideways: boolean },
@@ -78,11 +81,14 @@ export function fixturesOf(
     const [left, y] = x + own > w ? [0, h] : [x, top];
     if (y + one.h > room.h) continue;
     fixtures.push({ ...one, w: own });
-    [x, top, h] = [left + own + FIXTURE_GAP, y, Math.max(h, y + one.h)];
+    x = left + own + FIXTURE_GAP;
+    top = y;
+    h = Math.max(h, y + one.h);
   }
   return { fixtures, h };
 }
 
+/** The text goes beside the hearts if it fits, and else below them. */
 function missedFixture({ session, notes, isDueLater }: NodeModel, w: number, mayWrap: boolean, ruler: Ruler): Unsized {
   const { count, limit } = session!.missed!;
   const isCounting = !isDueLater && notes.some(({ countdown }) => countdown === 'down');
@@ -102,7 +108,7 @@ function desiredFixture(all: Detail[], height: number): Unsized {
   return { is: 'desired', key: 'desired', lines, h: lines.length * LINE };
 }
 
-/** Returns null for a fixture that needs the whole width. */
+/** Returns the text that sets an item's width on a shared line, or null if it needs the whole line. */
 function wordsOf(fixture: Unsized): string | null {
   if (fixture.h > LINE || fixture.is === 'missed') return null;
   if (fixture.is === 'volume') return `${fixture.name} ${fixture.state}`;

@@ -1,4 +1,4 @@
-/** The band behind the Raft group, and the point at which a wall breaks a line. */
+/** Computes the tinted band behind the managers' cards, and where a partition's wall cuts a line, in diagram pixels. */
 import type { Box } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { LOST_AT } from '../../canvas/marks/mark.ts';
@@ -6,7 +6,7 @@ import { enclosing, wallsOf, withLane } from '../../parts/columns/areas.ts';
 import { turned } from '../../parts/columns/frame.ts';
 import type { Layout } from './layout.ts';
 
-/** Returns null if there is no group to draw. Zones put workers between the managers, and a band would seem to include them. */
+/** Returns the band's box, or null if none is drawn. Zones put workers between the managers, so they have no band. */
 export function bandOf(layout: Layout): Box | null {
   const { islands, zones, raft } = layout.model;
   const managers = [...layout.cards.values()].filter(({ node }) => node.isManager);

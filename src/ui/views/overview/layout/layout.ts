@@ -1,4 +1,7 @@
-/** Lays out the Overview: a pure function from the model and the stage to boxes. `frameOf` places the nodes, and this fills them. */
+/**
+ * Lays out the Overview: a pure function from the model and the available space to boxes in diagram pixels. `frameOf`
+ * places the cards (node boxes), and this file fills them with tiles (task boxes), footers and ports.
+ */
 
 import type { Box } from '../../../state/geometry.ts';
 import { cardHeads } from '../../parts/card-head.ts';
@@ -14,10 +17,10 @@ import { type Fixture, fixturesOf } from './fixtures.ts';
 
 export interface Card extends WiredCard {
   node: NodeModel;
-  /** The room for one queue of all its tasks, if they are too small for their own. */
+  /** The box of one request queue for all its tasks, if they are too small to have their own. */
   queue: Box | null;
   fixtures: Fixture[];
-  /** The box of its fixtures. */
+  /** The box around the footer's items. */
   foot: Box;
 }
 
@@ -69,7 +72,7 @@ interface Setting extends Pick<Layout, 'model' | 'isSideways'>, Pick<Space, 'mea
   kept: readonly string[];
 }
 
-/** The fixtures leave room for one row of tasks. A volume is drawn large unless that costs the tasks a size. */
+/** Divides a card between tiles (one row or more) and footer. A volume is large unless that shrinks the tiles. */
 function fill(node: NodeModel, body: Box, leastStep: number, { model, isSideways, kept, measure }: Setting): Filling {
   const { rails, railPitch, room: railRoom } = railsOf(node, body, model, isSideways);
   const leastForTasks = node.tiles.length > 0 ? TILE_SIZES.line.height + (isSideways ? 0 : 2) : 0;

@@ -1,4 +1,7 @@
-/** The way of a whole request along the networks, for the dots of the steady traffic. */
+/**
+ * Computes the line along which a request's dot moves, in diagram pixels: from the clients to a port, along a network's
+ * lane (its line through all node cards), and up a rail (its branch in a card) to the task's tile.
+ */
 
 import type { RequestView } from '../../../../protocol/network-view.ts';
 import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
@@ -23,8 +26,8 @@ interface Party {
 }
 
 /**
- * Returns the way of a request as far as it really got; null if it began or ended outside the picture. A square has no rail, so
- * only a request whose way `isTraced` goes all the way to it.
+ * Returns a request's route as far as it got, or null if it began or ended outside the diagram. Square tiles have no
+ * rail, so the line reaches them only if `isTraced`.
  */
 export function requestRoute(layout: Layout, request: RequestView, isTraced = true): RequestRoute | null {
   const { origin, failure } = request;

@@ -1,4 +1,7 @@
-/** Divides a card by its size on screen. As it shrinks it drops its foot, the tiles' words, its status and at last its name. */
+/**
+ * Lays out the inside of a node's card on the map, in screen pixels at the current zoom. As the card shrinks, it drops
+ * its footer, the text on its tiles (task boxes), its status and finally its name.
+ */
 
 import type { Box, View } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';

@@ -1,6 +1,6 @@
 /**
- * The zoomable map of a large cluster: two canvases, their pointer input, and an outline for keyboards and screen readers. Snapshots go
- * from the store to the painter without a React render.
+ * The zoomable map of a large cluster: two canvases, their pointer input, and an outline for keyboards and screen
+ * readers. Snapshots go from the store to the painter without a React render.
  */
 
 import { plural, t } from '@lingui/core/macro';
@@ -38,7 +38,7 @@ import { ZoneButtons } from './zone-buttons.tsx';
 const MiniMap = lazyWithRetry(() => import('./mini-map.tsx'));
 const MapRequest = lazyWithRetry(() => import('./map-request.tsx'));
 
-/** A target counts from this many pixels away. */
+/** A click hits an object from this many pixels away. */
 const SLACK = { pointer: 2, finger: 8 } as const;
 
 export default function ClusterMap(): JSX.Element {
@@ -126,7 +126,7 @@ export default function ClusterMap(): JSX.Element {
   );
 }
 
-/** The pointer passes from one painted object to the next without leaving its element. */
+/** Updates the hover on every move, because objects on a canvas fire no `pointerover` events. */
 function hover(event: ReactPointerEvent<HTMLElement>): void {
   if (event.buttons !== 0) return;
   diagramHandlers.onPointerOver?.(event);

@@ -1,4 +1,4 @@
-/** Builds the scene from the page's state: the snapshot, a command's preview, the filter and the zones. */
+/** Builds the map's `Scene` (the data to paint) from the snapshot, a command's preview, the filter and the zones. */
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { filterSnapshot, useFilter } from '../../../state/filter.ts';

@@ -1,4 +1,4 @@
-/** Marks the tasks with a CPU cost on the map: a bar for how busy each is, and the length of a long queue where it fits. */
+/** Paints the load on the map's task tiles: a CPU bar, and the length of a long request queue where it fits. */
 
 import type { TaskLoad } from '../../../../protocol/task-load.ts';
 import type { Box } from '../../../state/geometry.ts';

@@ -1,4 +1,4 @@
-/** Draws a node as the Overview's card. Nothing reaches beyond its box, so it can be repainted alone. */
+/** Paints a node's card and its tiles (tasks) on the map. It stays inside its box, so it can be repainted alone. */
 import type { Palette } from '../../../look/palette.ts';
 import { clipped, rulerOf } from '../../canvas/fit-words.ts';
 import { conditionNote } from '../../canvas/node-condition.ts';
@@ -10,7 +10,7 @@ import { drawBox, drawText, type Edge, type Frame } from './frame.ts';
 import { drawIcon } from './icons.tsx';
 import type { MapNode } from './map-model.ts';
 
-/** The edge tells what the card has no room to say: a fault that no status names, and the leader without a badge. */
+/** Returns a card's fill and border. The border shows a fault or the leader if the status or badge does not fit. */
 export function cardStyle({ tone, line }: MapNode, palette: Palette, plan?: CardPlan): { fill: string; edge: Edge } {
   const fill = tone === 'failed' ? palette.dangerSoft : palette.card;
   const isDashed = tone === 'failed' || tone === 'unreachable';
@@ -80,7 +80,7 @@ function drawWords(frame: Frame, { name, line, belief }: MapNode, { name: title,
   drawText(frame, [believed], { ...tag, x: tag.x + LINE + 2 }, { color: palette.accent, weight: 600 });
 }
 
-/** Neighbours that look alike share their style and, where no gap parts them, one rectangle per row. */
+/** Paints a card's tiles. For speed, equal neighbours share a style and, without gaps, one rectangle per row. */
 function drawTiles(frame: Frame, { tiles }: MapNode, plan: CardPlan): void {
   const { ctx, service } = frame;
   for (let index = 0; index < tiles.length; ) {

@@ -1,4 +1,4 @@
-/** Draws a task with the fills and edges that `task-looks.ts` gives its look. */
+/** Paints a tile (a task's box) on the map, in screen pixels and in the colours of `task-looks.ts`. */
 import { cached } from '../../../../lib/cached.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
 import type { Box } from '../../../state/geometry.ts';
@@ -21,7 +21,7 @@ export interface TileStyle extends TaskPaint {
 /** A lower square has no room for its number. */
 const NUMBERED_FROM = 20;
 
-/** Mixing the colours anew for each of a thousand cards would show. */
+/** Caches the styles per paint, because mixing colours for a thousand cards is slow. */
 const stylesByFrame = new WeakMap<Frame, Map<string, TileStyle>>();
 
 export function tileStyle(tile: MapTile, frame: Frame, size: TileSize): TileStyle {
@@ -37,7 +37,7 @@ export function tileStyle(tile: MapTile, frame: Frame, size: TileSize): TileStyl
   return style;
 }
 
-/** Without a `face`, the tile shows what fits its box. */
+/** `face` is the text and icon to show. By default, it is whatever fits the box. */
 export function drawTile(frame: Frame, tile: MapTile, box: Box, style: TileStyle, face?: TileFace): void {
   const { ctx } = frame;
   const { x, y, w, h } = box;

@@ -1,4 +1,4 @@
-/** One painting of a canvas, and the boxes, lines and texts that all marks are made of. Coordinates are screen pixels. */
+/** The context of one paint of the map, and the primitives that draw boxes, lines and text in screen pixels. */
 import { fontUi, type Palette, type Theme } from '../../../look/palette.ts';
 import type { Box, Point, View } from '../../../state/geometry.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
@@ -31,7 +31,7 @@ export function stroke({ ctx }: Frame, { color, width, isDashed }: Edge): void {
   if (isDashed) ctx.setLineDash([]);
 }
 
-/** The edge lies inside the box. */
+/** Draws a rounded rectangle, with its border inside the box. */
 export function drawBox(frame: Frame, { x, y, w, h }: Box, radius: number, fill: string | null, edge?: Edge): void {
   const { ctx } = frame;
   const width = edge?.width ?? 0;

@@ -1,4 +1,4 @@
-/** Finds the object at a point of the screen, and the screen box of an object. */
+/** Finds the map's object at a point, and an object's box, in screen pixels. `view` is the pan and zoom. */
 
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Box, Point, View } from '../../../state/geometry.ts';
@@ -11,7 +11,7 @@ import type { MapTile } from './steady-tile.ts';
 /** Nobody can aim at a smaller tile, so a click on it means its node. */
 export const SMALLEST_TARGET = 8;
 
-/** `slack` widens the targets. A count of pending tasks stands for their service, or for the first of them if they have several. */
+/** Allows `tolerance` pixels. A count of pending tasks stands for their service or, if mixed, for the first. */
 export function objectAt(scene: Scene, view: View, point: Point, slack: number): ObjectRef | null {
   const nearest = <Item>(items: readonly Item[], boxAt: (item: Item, index: number) => Box): Item | undefined => {
     const distances = items.map((item, index) => distanceTo(boxAt(item, index), point));

@@ -1,4 +1,4 @@
-/** Lends the icons of the cards and tiles to the canvas: a hidden sheet renders them, and each is traced into a path on first use. */
+/** Draws Lucide icons on the canvas: a hidden element renders them as SVG, and each becomes a `Path2D` on first use. */
 
 import type { JSX } from 'react';
 import type { ImageKind } from '../../../../images/kinds/image-kind.ts';
@@ -23,10 +23,9 @@ export const ICON_SHEET: JSX.Element = (
   </div>
 );
 
-/** The side of an icon's own square. */
 const SIDE = 24;
 
-/** It keeps its outline as text, which an SVG export needs. */
+/** A path that keeps its SVG data, which the SVG export needs. */
 export type IconPath = Path2D & { d: string };
 
 const paths = new Map<IconName, IconPath>();

@@ -1,4 +1,4 @@
-/** Kill or Start for the node or task under the pointer, and for the selected one, which is how keys and fingers reach it. */
+/** Renders Kill or Start over the map for the hovered node or task, and for the selected one (keyboard, touch). */
 
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
@@ -47,7 +47,7 @@ interface Props {
 
 const SHAPE: CSSProperties = { position: 'absolute', height: HEIGHT, minHeight: 0, minWidth: 0, fontSize: 13, gap: 4 };
 
-/** The button touches its object, so the pointer reaches it without passing another. It never appears under the pointer. */
+/** Positions a button against its object's edge, so the pointer reaches it directly but is never already on it. */
 function attachedTo({ x, y, w, h }: Box, { width, height }: Scene, wanted: 'above' | 'below'): CSSProperties {
   const side = x < width / 2 ? { left: Math.max(0, x) } : { right: Math.max(0, width - x - w) };
   const isBelow = y + h + HEIGHT <= height && (wanted === 'below' || y < HEIGHT);

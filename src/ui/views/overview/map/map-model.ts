@@ -1,6 +1,6 @@
 /**
- * The Overview's model for a cluster that is too large to describe anew for every snapshot. Only nodes whose rows have changed are
- * described again. The others keep their objects, so `===` decides what to repaint.
+ * Builds the Overview's model incrementally for the map of a large cluster. Only nodes whose data has changed are
+ * rebuilt. The others keep their objects, so `===` decides what to repaint. For steady tasks, see `steady-tile.ts`.
  */
 
 import { t } from '@lingui/core/macro';
@@ -34,7 +34,7 @@ export interface MapModel extends Pick<OverviewModel, 'pending' | 'raft' | 'lead
   nodes: MapNode[];
 }
 
-/** A result, and the values that it follows from. */
+/** A cached value, and the inputs from which it was computed. */
 interface Derived<Value> {
   inputs: readonly unknown[];
   value: Value;
@@ -87,7 +87,7 @@ export class MapModeller {
     return { nodes, pending: this.#tiles.get(null)!.value.map(wholeTile), raft, leader, islands };
   }
 
-  /** Models a part of the snapshot: the changed hosts, those of their tasks that are not steady, and the successors that these name. */
+  /** Rebuilds the tiles of changed hosts. Only unsteady tasks and their successors go through the full model. */
   #updateTiles(snapshot: Snapshot, shown: Snapshot): OverviewModel {
     for (const [name, look] of serviceLooks(snapshot)) this.#looks.set(name, look);
     const isFiltered = shown.tasks !== snapshot.tasks;
@@ -129,7 +129,7 @@ export class MapModeller {
   }
 }
 
-/** A steady tile, or a task whose tile the model supplies if it gets one. */
+/** A steady tile, or the ref of a task for which the full model may supply a tile. */
 type Slot = MapTile | ObjectRef;
 
 function filled(slots: readonly Slot[], modelled: readonly MapTile[] = []): MapTile[] {
@@ -142,6 +142,7 @@ function filled(slots: readonly Slot[], modelled: readonly MapTile[] = []): MapT
   return tasks.concat(modelled.filter(({ ref }) => ref.startsWith('container:')));
 }
 
+/** Returns the values on which a host's tiles depend. `statusInputs` does the same for its status. */
 function tileInputs(
   common: string,
   machine: MachineView | undefined,
@@ -182,13 +183,13 @@ function statusInputs(common: string, machine: MachineView, node: NodeView | und
   return inputs;
 }
 
-/** Spells out the seconds of the election timer. */
+/** Replaces the `TIME` placeholder with the seconds left on the election timer. */
 function timedLine(line: StatusLine, machine: MachineView, { now }: Snapshot): StatusLine {
   const left = secondsText(electionTimer(machine, now)?.left ?? 0);
   return { ...line, wordings: line.wordings.map((text) => text.replace(TIME, left)) };
 }
 
-/** The map only names these. Comparing volumes between nodes, as cards do, would visit every task for each. */
+/** Lists a node's volumes, secrets and configs by name only. Comparing volumes between nodes would be too slow here. */
 function holdingNotes({ volumes = [], secrets = [], configs = [] }: MachineView): Note[] {
   return [
     ...volumes.flatMap(({ name, anonymous }) => (anonymous ? [] : t`Volume ${name}`)),

@@ -1,6 +1,7 @@
 /**
- * Follows the page's state and schedules the painting of the map's two canvases. The lower one is repainted only where a card has
- * changed. The upper one is repainted at display rate while messages fly, and otherwise with the scene.
+ * Subscribes to the stores and schedules the painting of the map's two canvases. The lower one has the node cards, and
+ * is repainted only where one has changed. The upper one has the messages ("marks"), and is repainted at display rate
+ * while they move. A `Scene` is the data to paint, and a `View` is the pan and zoom.
  */
 
 import type { ObjectRef } from '../../../../protocol/events.ts';
@@ -105,7 +106,7 @@ export class MapPainter {
     this.#painting.runNow();
   }
 
-  /** A canvas does not wait for fonts, so it is repainted with the measure that comes with them. */
+  /** Repaints with a new text measurer, which arrives when the fonts have loaded. */
   setMeasure(measure: Measure): void {
     if (measure === this.#measure) return;
     this.#measure = measure;

@@ -1,4 +1,4 @@
-/** The followed request on the map. It is loaded with the first story. */
+/** Draws the request that the user steps through ("follows") on top of the map. It is loaded lazily. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect } from 'react';
 import type { Place } from '../../../../protocol/request-story.ts';

@@ -1,4 +1,4 @@
-/** A thumbnail of the zoomed map with a frame around the visible part. The pointer and the arrow keys move the frame. */
+/** A thumbnail of the zoomed map, with a frame around the visible part that pointer and arrow keys move. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
 import { currentPalette } from '../../../look/palette.ts';

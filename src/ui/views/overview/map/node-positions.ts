@@ -1,6 +1,7 @@
 /**
- * Positions the nodes: the managers in the Raft band, then the session line, then the other nodes. Positions depend only on roles, zones,
- * partitions and the size of the map, never on tasks or failed nodes.
+ * Positions the nodes on the map. From top to bottom come the band of managers, the session line (a horizontal bus that
+ * stands for all sessions with the leader), and a grid of the other nodes. Positions depend only on roles, zones,
+ * partitions and the map's size, never on tasks or failed nodes.
  */
 import type { Box } from '../../../state/geometry.ts';
 import type { Size } from '../../canvas/element-size.ts';
@@ -13,7 +14,7 @@ export interface Group {
 
 export interface Place extends Box {
   isManager: boolean;
-  /** The x at which its session meets the session line. */
+  /** The x of the vertical line that connects it to the session line. */
   drop: number;
 }
 
@@ -38,7 +39,6 @@ const CARD_SHAPE = 1.7;
 /** Narrow, so that the managers stay in one row, where their arcs and sessions cross no card. */
 const MANAGER_SHAPE = 0.5;
 
-/** The room between two sides of a partition. */
 const RIFT = 12;
 
 export function positionNodes(
@@ -89,7 +89,7 @@ export function positionNodes(
   return { places, band: { x, y: 0, w, h: y + top.h }, rise, sessionLine: rest.y - corridor * 0.4, frames };
 }
 
-/** Side by side, each zone reaches up into the band and holds its managers too. Returns null if the zones do not fit that way. The sides of a partition shrink instead. */
+/** Returns a column per group, managers included. Null if zones do not fit; a partition's sides shrink instead. */
 function columnsOf(groups: readonly Group[], others: number, area: Box, areSides: boolean): Box[] | null {
   const least = groups.map(({ managers }) => Math.max(NARROWEST.zone, managers.length * NARROWEST.manager));
   const gap = areSides ? RIFT : 0;

@@ -1,6 +1,6 @@
 /**
- * The map as a tree, for keyboards and screen readers: nodes with their tasks, and services. Moving in it moves the selection, and Enter
- * or the menu key opens the context menu. It is invisible until it has the focus or is pinned.
+ * The map as a tree, for keyboards and screen readers: nodes with their tasks, and services. Moving in it moves the
+ * selection, and Enter or the menu key opens the context menu. It is invisible until it has the focus or is pinned.
  */
 
 import { plural, t } from '@lingui/core/macro';
@@ -240,7 +240,7 @@ function addTasks(lines: Line[], tiles: MapTile[], parent: ObjectRef, level: 2 |
 
 type Act = { kind: 'go'; ref: ObjectRef | undefined } | { kind: 'toggle'; open: boolean } | { kind: 'menu' };
 
-/** The keys of a tree (WAI-ARIA): arrows move, right opens, left closes, Home and End jump, Enter or the menu key acts. */
+/** Maps a key to its command, following the WAI-ARIA tree pattern. Enter and the menu key open the menu. */
 export function keyAction(
   { key, shiftKey }: { key: string; shiftKey: boolean },
   line: Line,

@@ -1,3 +1,7 @@
+/**
+ * Paints the map's lower canvas in screen pixels: the band behind the managers, zones or partition sides ("islands"),
+ * Raft links, session lines and the node cards.
+ */
 import { overlaps } from '../../../state/geometry.ts';
 import { lengthOf, pointAlong } from '../../canvas/geometry.ts';
 import { jagged } from '../../canvas/jagged.ts';
@@ -11,19 +15,16 @@ import { beyondLeader, cardBox, isInSight, onScreen, type Scene, zoneFoot } from
 const backdropKey = ({ raft, leader, nodes, islands, shown }: Scene): string =>
   JSON.stringify([raft, leader, islands, !shown.followed, nodes.filter(({ session }) => session).length]);
 
-/** With `before`, the scene that is on the canvas, only changed cards are painted. Returns how many were. */
+/** Paints the scene and returns the number of cards painted. Given the previous scene, it skips unchanged cards. */
 export function paintMap(frame: Frame, before: Scene | null): number {
   const { ctx, scene, view, palette } = frame;
 
   const kept = before?.positions === scene.positions && backdropKey(before) === backdropKey(scene) ? before : null;
   const { raft, islands, positions, shown } = scene;
   // Each side of a partition has its own colour, which one band across them would blur.
-  const bandColor =
-    !raft || islands.length > 0 || shown.followed
-      ? palette.stage
-      : raft.hasQuorum
-        ? palette.accentSoft
-        : palette.dangerSoft;
+  const hasBand = raft && islands.length === 0 && !shown.followed;
+  const quorumColor = raft?.hasQuorum ? palette.accentSoft : palette.dangerSoft;
+  const bandColor = hasBand ? quorumColor : palette.stage;
   const areas = positions.frames.slice(0, scene.zones.length + islands.length).map((box, index) => ({
     ...onScreen(box, view),
     fill: islands[index]?.hasQuorum ? palette.accentSoft : palette.raise,
@@ -84,7 +85,7 @@ function drawRaftBand(frame: Frame, fill: string): void {
   }
 }
 
-/** The nodes of a column share one drop, which ends at the lowest of them. */
+/** Draws the session line, and one vertical line ("drop") from it to the lowest node of each column. */
 function drawSessions(frame: Frame): void {
   const { scene, view, palette } = frame;
   const { positions, leader, nodes } = scene;

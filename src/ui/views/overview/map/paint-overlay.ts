@@ -1,4 +1,7 @@
-/** Paints the upper canvas with all that moves or reaches beyond a card: loads, timers, missed heartbeats, messages, titles and the tray. */
+/**
+ * Paints the map's upper canvas, in screen pixels, with all that moves or reaches beyond a node's card: loads, timers,
+ * missed heartbeats, messages in flight, zone titles and the tray of pending tasks.
+ */
 
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../../protocol/events.ts';
@@ -70,7 +73,7 @@ function drawParties(frame: Frame, { steps }: RequestStory): void {
   }
 }
 
-/** Returns a box around a point, kept between the sides of the map. Returns null, and takes no room, if it would cover one of `taken`. */
+/** Adds a box around a point, within the map's width, to `taken`. Returns it, or null if it overlaps another. */
 function claim({ scene, view }: Frame, taken: Box[], at: Point, w: number, h: number): Box | null {
   const box = boxAround(at, w, h);
   box.x = Math.max(view.x, Math.min(view.x + scene.width * view.k - w, box.x));

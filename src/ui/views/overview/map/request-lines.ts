@@ -1,4 +1,7 @@
-/** The way of a followed request on the map, in screen pixels. Between nodes it keeps to the gaps, so it crosses no other card. */
+/**
+ * Computes the line of each step of a request on the map, in screen pixels. A `Place` is a stop on its route. Between
+ * nodes, the line keeps to the gaps and to the corridor below the managers, so it crosses no other card.
+ */
 
 import type { Party, Place, RequestStep } from '../../../../protocol/request-story.ts';
 import type { Box, Point, View } from '../../../state/geometry.ts';
@@ -23,7 +26,7 @@ export function partyTile(scene: Scene, view: View, party: Party): { tile: MapTi
   return { tile: node.tiles[index]!, box: tileBox(plan, index), size: plan.size };
 }
 
-/** A card stands for its ports, its load balancer and a container that is gone. Returns null for a deleted host. */
+/** Returns a stop's box; null on a deleted host. Ports, balancers and removed containers use their node's card. */
 export function placeBox(scene: Scene, view: View, place: Place): Box | null {
   const { places, sessionLine } = scene.positions;
   if (!('machine' in place)) {
@@ -63,7 +66,7 @@ export function stepLine(scene: Scene, view: View, { way }: Pick<RequestStep, 'w
 
 const isSame = (a: Point, b: Point | undefined): boolean => a.x === b?.x && a.y === b.y;
 
-/** Returns the share of its line at which a packet rests. Between the sides of a partition, it is lost at the rift. */
+/** Returns the fraction of its line at which a packet stops. One that is lost to a partition stops at the border. */
 export function restShare(scene: Scene, view: View, step: RequestStep): number {
   if (!step.isLost || scene.islands.length === 0 || !step.way.every((place) => 'machine' in place))
     return usualRest(step);

@@ -1,4 +1,7 @@
-/** The map's lines, in screen pixels: Raft arcs above the managers, and sessions along the session line and down between the columns. */
+/**
+ * Computes the map's lines in screen pixels: Raft links as arcs above the managers, and sessions as a vertical "drop"
+ * from each node's card to the horizontal session line that they all share.
+ */
 import type { Point, View } from '../../../state/geometry.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
 import type { NodePositions, Place } from './node-positions.ts';

@@ -1,4 +1,7 @@
-/** The map as data. It is the same at every zoom: the inside of a card is laid out when it is painted. */
+/**
+ * Builds the `Scene`: the data that the map paints. It is the same at every zoom, because the inside of a node's card
+ * is laid out while painting. Positions are in map pixels, which `onScreen` converts with the pan and zoom (`View`).
+ */
 
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { Box, View } from '../../../state/geometry.ts';
@@ -22,7 +25,7 @@ export interface Scene extends SceneInput {
   positions: NodePositions;
   /** Changes when the positions do. */
   arrangement: string;
-  /** In screen pixels: it stays in sight at every zoom. */
+  /** The row of pending tasks. It is in screen pixels, so it stays visible at every zoom. */
   tray: Tray | null;
 }
 

@@ -1,11 +1,14 @@
-/** Nearly all of a large cluster's tasks simply run, and are drawn without words. Their tiles are worded only when somebody reads them. */
+/**
+ * A cheap tile (task box) for a "steady" task, one that simply runs. Nearly all tasks of a large cluster are steady and
+ * are drawn without text, so their full `Tile` is built only on demand.
+ */
 import type { ContainerView, MachineView, ServiceView, TaskView } from '../../../../protocol/snapshot.ts';
-import { liveCondition, type TaskCondition } from '../../canvas/task-condition.ts';
+import { liveCondition } from '../../canvas/task-condition.ts';
 import { type Tile, taskTile } from '../../parts/tile.ts';
 
 export type MapTile = Tile | SteadyTile;
 
-/** The host must have power, and its node must be neither Down nor unreachable. A watched host lists no containers. */
+/** Returns true if the task simply runs. The caller checks that its node is up. A real swarm reports no containers. */
 export function isSteady(task: TaskView, container: ContainerView | undefined, machine: MachineView): boolean {
   if (
     task.state !== 'running' ||
@@ -43,10 +46,9 @@ export function steadyTile(
     outdated,
     container: task.containerId,
     whole() {
-      const condition = (): TaskCondition => liveCondition(machine.containers.find(({ taskId }) => taskId === task.id));
       return (tile ??= taskTile(task, {
         ...UNWIRED,
-        condition: condition(),
+        condition: liveCondition(machine.containers.find(({ taskId }) => taskId === task.id)),
         machine,
         service,
         serviceLabel,

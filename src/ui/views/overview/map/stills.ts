@@ -1,6 +1,6 @@
 /**
- * Still images of the map, which are moved and scaled while the user zooms a large cluster. Laying out and painting tens of thousands
- * of squares for every wheel event would take longer than a frame.
+ * Still images of the map, which are moved and scaled while the user zooms a large cluster. Laying out and painting
+ * tens of thousands of squares for every wheel event would take longer than a frame.
  */
 import type { View } from '../../../state/geometry.ts';
 

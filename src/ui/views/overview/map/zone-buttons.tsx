@@ -1,4 +1,4 @@
-/** The power button of each zone, and its totals for screen readers. The canvas draws the frames and their titles. */
+/** Renders a power button and screen-reader text for each zone (nodes that share a label's value) over the map. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useCanFault } from '../../../actions/quick-actions.ts';

@@ -1,4 +1,8 @@
-/** Puts the marks of messages and requests on the Overview's routes, and keeps their labels apart. */
+/**
+ * Computes one animation frame of the Overview's marks: the messages and requests that move through the diagram. Each
+ * becomes a sprite (a dot, a cross, or a label called a callout) and perhaps a trail (its highlighted path). Messages
+ * follow the arcs between the nodes, and requests follow the network lines. Positions are diagram pixels.
+ */
 
 import { t } from '@lingui/core/macro';
 import { serviceIdentity } from '../../../look/identity.ts';
@@ -27,16 +31,16 @@ export interface Setting {
   theme: Theme;
   /** The user has selected a request. At the moment of its end, it is shown alone. */
   hasChosenRequest: boolean;
-  /** The caption has a subject, so the labels of steady traffic wait. */
+  /** The caption highlights some objects, so routine traffic gets no labels. */
   hasSubject?: boolean;
-  /** A typed request that has ended before this time is left out. */
+  /** Requests typed in a terminal are left out if they ended before this time. */
   requestsFrom?: number;
 }
 
 interface Parts {
   sprite?: TravellingLabel;
   trail?: Trail | false;
-  /** Words that have a place of their own. */
+  /** Static text below the clients' line. */
   note?: Sprite & Note;
 }
 
@@ -86,7 +90,7 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const mayCollide = labelled.length > 1 && labelled.some(({ glide }) => glide);
   const notes = isBusy || speaking ? [] : parts.flatMap(({ note }) => note ?? []).slice(0, 1);
   const occupied = [...labels.occupied, ...notes.map(({ box }) => box)];
-  // On its side, the arcs have no room for words, which then stand in the first line.
+  // In a sideways diagram, the arcs have no space for labels, so those go in the title line.
   const lane = { ...labels.bounds, h: layout.isSideways ? layout.title.h : (layout.boxes[0]?.y ?? 0) };
   return {
     sprites: [
@@ -159,7 +163,7 @@ function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Mom
   };
 }
 
-/** Sessions share a trunk, and on its side a label stands apart from its arc, so these name their ends. */
+/** Returns a message's label. It names the nodes where the arc does not: on merged session arcs, and when sideways. */
 function messageText(
   { kind, label, from, to, message }: MessageMark,
   { cards, isSideways, model: { leader } }: Layout,
@@ -175,7 +179,7 @@ function messageText(
   return (leftwards ? `${end} ← ${label}` : `${label} → ${end}`).trim();
 }
 
-/** In the open leader, the task stands below the component that has it, until its assignment leaves. */
+/** Draws the task below the leader's component that handles it, until its assignment is sent. */
 function passageParts({ layout, theme }: Setting, { snapshot }: Moment, marks: readonly MessageMark[]): Parts {
   const { passage, leader, loop } = layout.model;
   if (!passage || !leader || loop || passage.results.length >= COMPONENTS) return {};
@@ -202,7 +206,7 @@ function requestParts(mark: RequestMark, { layout, measure, hasChosenRequest }: 
   const { key, request, isLabelled, waitsFor } = mark;
   // A bare cross or a red way would blame the network, which has delivered this request.
   const hasFailed = mark.hasFailed && !request.overloaded;
-  // The clients' steady traffic is not the caption's subject, so it gets no callout where its words have a line of their own.
+  // The clients' steady traffic gets no callout if its text has a line of its own.
   const footnote = request.kind === 'load' && !hasChosenRequest ? layout.footnote : null;
   const isCallout = isLabelled && !footnote;
   const route = requestRoute(layout, request, isCallout);

@@ -1,4 +1,4 @@
-/** The labels of a request on its way and at its end. `task` is the one that got it. */
+/** Builds the label of a request while it travels and when it has ended. `task` names the task that received it. */
 import { t } from '@lingui/core/macro';
 import { duration } from '../../../../diagnosis/words/wording.ts';
 import type { Micros } from '../../../../protocol/events.ts';

@@ -1,4 +1,4 @@
-/** Keeps dots and crosses from piling up. */
+/** Keeps the dots (moving messages) and crosses (lost ones) in the Overview from piling up. */
 import type { Point } from '../../../state/geometry.ts';
 import { shownFor } from '../../canvas/marks/mark.ts';
 import { type Moment, placed, type Sprite } from '../../canvas/marks/sprite.ts';
@@ -10,7 +10,7 @@ const PASSING_MS = 150;
 
 const isCross = ({ text }: Sprite): boolean => text === '✕';
 
-/** Leaves out each dot or cross that is too close to a more important mark: a callout, a cross, or an earlier one of its kind. */
+/** Drops each dot or cross that is too close to a label, a cross, or an earlier one of its kind. */
 export function spacedOut(sprites: readonly Sprite[], moment: Moment): Sprite[] {
   const later = { ...moment, now: moment.now + shownFor(PASSING_MS, moment.speed) };
   const soon = ({ at, glide }: Sprite): Point =>

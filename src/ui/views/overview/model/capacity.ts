@@ -1,4 +1,4 @@
-/** How reservations fill a node, task by task, and the waiting task that does not fit. */
+/** Computes how reservations fill a node, with one block per task, and which pending task does not fit. */
 
 import type { MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
@@ -11,13 +11,13 @@ import { isUnplaceable, isWantedDown } from '../../canvas/task-states.ts';
 export interface Block {
   task: string;
   label: string;
-  /** Of the node's capacity. */
+  /** The fraction of the node's capacity that it reserves. */
   share: number;
   hueIndex: number;
 }
 
 export interface Capacity {
-  /** The blocks are of the first: the resource that keeps a task out, or else the fuller one. */
+  /** One per resource. The blocks show the first: the resource that keeps a task out, or else the fuller one. */
   meters: Meter[];
   blocks: Block[];
   unfit: Block | null;

@@ -1,4 +1,4 @@
-/** The lines that a tile or a card gains while a drawing is asked for. */
+/** Builds the extra lines of text that the active drawings (optional overlays) add to tasks and nodes. */
 import { plural, t } from '@lingui/core/macro';
 import type { RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import { memorySize } from '../../../../diagnosis/words/wording.ts';
@@ -37,7 +37,7 @@ function limitDetails({ memoryLimit, isOutOfMemory }: ContainerView, host: Machi
   return [isOver ? { icon: 'ban', text: t`over ${size} limit` } : { text: t`limit ${size}` }];
 }
 
-/** The role with which a node joined names its token, whatever its role is now. */
+/** Lists the join tokens that the leader accepts, or the one with which a node joined, whatever its role is now. */
 export function tokenDetails({ nodeId, isLeader }: MachineView, events: readonly TraceEvent[]): Detail[] {
   const tokens = { worker: { text: t`worker token` }, manager: { text: t`manager token` } };
   if (isLeader) return [{ icon: 'key', text: t`Accepts:` }, tokens.worker, tokens.manager];

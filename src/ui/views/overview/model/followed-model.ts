@@ -1,6 +1,6 @@
 /**
- * The Overview's model while a request is followed. It has the same frame, and every place of the whole story, so that nothing
- * comes or goes from one step to the next.
+ * Builds the Overview's model while the user steps through ("follows") a request. It includes every stop of the whole
+ * route, so that nothing appears or vanishes between steps.
  */
 
 import type { RequestedDrawings } from '../../../../course/format/page-parts.ts';
@@ -11,7 +11,7 @@ import type { ServiceLook } from '../../parts/tile.ts';
 import { hostsPassed, networksUsed, stepsThrough, withParties } from '../../parts/wiring/parties.ts';
 import { MOST_TASKS, type OverviewModel, overviewModel } from './model.ts';
 
-/** A cluster of this size follows a request on its map. In a larger one, the map has no room for the nodes' names. */
+/** Returns true if the request is shown on the map. In a larger cluster, the map has no space for the nodes' names. */
 export const followsOnMap = ({ machines }: Snapshot): boolean => machines.length >= 20 && machines.length <= 100;
 
 export function followedModel(

@@ -1,4 +1,4 @@
-/** The things that live on a node beside its tasks: volumes, secrets, configs and its certificate. */
+/** Describes what a node stores besides its tasks: volumes, secrets, configs and its certificate. */
 
 import { plural, t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../../protocol/events.ts';
@@ -14,7 +14,7 @@ export interface HeldVolume {
   isShared: boolean;
   /** Wordings of its state, longest first. */
   states: string[];
-  /** Its task has gone on without the data. */
+  /** Its task moved to another node: this is either the volume left behind or the new one without the data. */
   isParted: boolean;
   hueIndex: number;
 }
@@ -33,7 +33,7 @@ export interface Holdings {
   certificate: 'old' | 'new' | 'manager' | 'worker' | null;
 }
 
-/** Returns the wordings of a certificate, each as its lines. One that names a role needs a heading, or it would read as the node's. */
+/** Returns a certificate's texts, each as lines. A role needs a heading, or it would read as the node's role. */
 export function certificateTexts(state: NonNullable<Holdings['certificate']>): string[][] {
   const text = { old: t`Old CA`, new: t`New CA`, manager: t`Manager`, worker: t`Worker` }[state];
   return state === 'old' || state === 'new' ? [[text]] : [[t`Certificate: ${text}`], [`${t`Certificate`}:`, text]];

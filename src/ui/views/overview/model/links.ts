@@ -1,4 +1,4 @@
-/** Lists the arcs of the control plane. Two nodes have one, whether it carries Raft, a session or both. */
+/** Lists the control plane's links, drawn as arcs. Two nodes have at most one, for Raft, a session or both. */
 import type { OverviewModel } from './model.ts';
 import type { Session } from './sessions.ts';
 
@@ -9,11 +9,11 @@ export interface Link {
   /** The two are managers that exchange Raft messages, or would. */
   isRaft: boolean;
   session: Session['state'] | null;
-  /** Raft's state, if it carries that. */
+  /** The state of the Raft link if there is one, and else of the session. */
   state: Session['state'];
 }
 
-/** Arcs share a trunk, so those that work come last, to be drawn over the others. */
+/** Arcs overlap, so those that work are drawn last, on top. */
 const BACK_TO_FRONT: readonly Session['state'][] = ['broken', 'seeking', 'open'];
 
 export function linksOf({ raft, nodes, leader }: OverviewModel): Link[] {

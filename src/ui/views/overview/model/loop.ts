@@ -1,4 +1,4 @@
-/** The reconciliation of one service: what is wanted, what the managers count, and what the leader last did about it. */
+/** Describes a service's reconciliation loop: desired state, actual state, their difference and the last action. */
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../../protocol/events.ts';
 import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';

@@ -1,6 +1,6 @@
 /**
- * Selects and describes what the Overview shows of a snapshot. The model is plain data without running clocks, so it
- * stays equal from one heartbeat to the next and React has nothing to do.
+ * Builds the Overview's model: what it shows of a snapshot. It is plain data without running clocks, so it stays equal
+ * between heartbeats and React need not render. A drawing is an optional overlay that a lesson or the user requests.
  */
 
 import type { Drawing, RequestedDrawings } from '../../../../course/format/page-parts.ts';
@@ -28,7 +28,7 @@ import { fatalSilence, isDueLater, lostRelay, type Session, sessionOf } from './
 
 export interface NodeModel extends WiredNode {
   session: Session | null;
-  /** Another node will be marked Down first. Several countdowns would compete, unless they are the lesson. */
+  /** Another node will be marked Down first, so this one shows no countdown, unless a lesson is about heartbeats. */
   isDueLater: boolean;
   rank: Rank | null;
   holdings: Holdings;
@@ -56,11 +56,11 @@ export interface OverviewModel extends ColumnPlan {
   leader: string | null;
   /** The task that is shown in the leader's components. */
   passage: Passage | null;
-  /** Takes the place of the leader's components. */
+  /** A service's reconciliation loop, shown instead of the leader's components. */
   loop: Loop | null;
   registry: string[] | null;
   named: NamedMark[];
-  /** A labelled message is under way, so all else in the lane steps back. */
+  /** A labelled message is in flight, so other labels above the cards are hidden. */
   isSending: boolean;
   /** A mechanism is prominent, so routine traffic fades. */
   isCalmed: boolean;
@@ -71,7 +71,7 @@ export interface OverviewModel extends ColumnPlan {
 /** A cluster with more tasks is drawn on the map. Of a request through it, an excerpt is shown. */
 export const MOST_TASKS = 900;
 
-/** An event leaves its mark for this long. It covers the default restart delay. */
+/** An event affects the diagram for this long. It covers the default restart delay. */
 const RECENT: Micros = 8_000_000;
 const CALMING: readonly Drawing[] = [
   'session',
@@ -87,7 +87,7 @@ const CALMING: readonly Drawing[] = [
   'secret',
 ];
 
-/** `looks` may include earlier services, for containers that outlive the last manager. */
+/** `serviceStyles` may include earlier services, for containers that outlive the last manager. */
 export function overviewModel(
   snapshot: Snapshot,
   shown: Shown,
@@ -107,7 +107,7 @@ export function overviewModel(
   const topics = snapshot.highlights?.map(({ topic }) => topic) ?? [];
   const isSending =
     topics.includes('vote') || (leader !== null && topics.some(isOfSession) && !topics.includes('decision'));
-  // Passing badges would draw the eye from a message or the loop, and suggest that the scheduler heeds limits.
+  // Verdicts would distract from a message or the loop, and suggest that the scheduler considers limits.
   const passing = asked.loop === undefined && asked.limit === undefined && !isSending ? recent : [];
   const ranks =
     asked.ranking === undefined ? ranksOf(snapshot, passing, looks, false) : ranksOf(snapshot, past(), looks, true);
@@ -163,7 +163,7 @@ export function overviewModel(
   };
 }
 
-/** While the story is about something else, the scheduler's verdicts wait. At its end, they can still say why a task has no node. */
+/** Verdicts are shown while the caption is about scheduling, and afterwards only if all nodes were rejected. */
 function isAboutPlacing({ story, highlights = [] }: Snapshot, ranks: ReadonlyMap<string, Rank>): boolean {
   const phase = story?.phase.is ?? 'recap';
   if (phase === 'recap') return [...ranks.values()].every(({ verdict }) => verdict === 'rejected');

@@ -1,4 +1,4 @@
-/** The picture has no legend. A mark is named while it is new, and whenever a lesson asks for it. */
+/** Chooses the kinds of messages that are named on their links: new ones, and those that a lesson requests. */
 
 import { t } from '@lingui/core/macro';
 import type { RequestedDrawings } from '../../../../course/format/page-parts.ts';
@@ -12,7 +12,7 @@ export interface NamedMark {
   text: string;
 }
 
-/** A scenario takes a part of this time to form, before anyone sees it. */
+/** A kind of message counts as new for this long. A scenario's setup uses part of that before anyone sees it. */
 const NEW_FOR: Micros = 35_000_000;
 
 export function namedMarks(snapshot: Snapshot, events: readonly TraceEvent[], asked: RequestedDrawings): NamedMark[] {

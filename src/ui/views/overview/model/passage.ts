@@ -13,7 +13,7 @@ export interface Passage {
   hueIndex: number | undefined;
   /** The result of each component that is done with the task, in full and in short. The next one has it now. */
   results: string[][];
-  /** Why that one cannot go on; empty if it can. */
+  /** Why the current component cannot proceed; empty if it can. */
   obstacle: string;
 }
 
@@ -21,7 +21,7 @@ export const COMPONENTS = 4;
 /** After this time, the newest task gives way to one that is stuck. */
 const NEW_FOR: Micros = 8_000_000;
 
-/** The state `new` awaits the allocator, `pending` the scheduler, and `assigned` the node's answer to the dispatcher. */
+/** `new` awaits the allocator, `pending` the scheduler, and `assigned` the node's answer to the dispatcher. */
 const doneWith = ({ state }: TaskView): number =>
   ['new', 'pending', 'assigned'].indexOf(state === 'allocated' ? 'pending' : state) + 1 || COMPONENTS;
 

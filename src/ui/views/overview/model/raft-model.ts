@@ -59,7 +59,7 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
   return { titles, hasQuorum, links: raftLinks(snapshot), isLone: total === 1 && hasQuorum && hasLeader };
 }
 
-/** These are for a student who does not know the quorum yet, and perhaps not Raft either. */
+/** Returns simpler titles for a student who has not yet learned the term quorum, and perhaps not Raft either. */
 function plainTitles(up: number, total: number, hasQuorum: boolean, hasLeader: boolean): string[] {
   const count = plural(total, { one: `${up} of # manager`, other: `${up} of # managers` });
   const trouble = hasQuorum ? t`no leader` : t`no majority`;

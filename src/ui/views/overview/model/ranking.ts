@@ -1,4 +1,7 @@
-/** The scheduler's latest verdict on each node, for as long as the tasks that it placed do not run yet. */
+/**
+ * Describes the scheduler's latest verdict on each node, until the tasks that it placed run. A `RankedNode` is the
+ * tuple [host, recent failures, tasks of this service, all tasks].
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { type DecidingRule, type Decision, decidingRule } from '../../../../diagnosis/facts/decision-metrics.ts';
@@ -37,8 +40,8 @@ const isComing = (task: TaskView): boolean => task.state !== 'running' && !hasEn
 const isProbed = ({ state, since }: TaskView, { now }: Snapshot): boolean => state === 'starting' && now - since > 2e6;
 
 /**
- * Returns the ranks by host. The first few decisions take turns. Afterwards, tasks of a service that were placed together
- * count as one decision, with the figures from before it. `isKept`: the decision stays after they run.
+ * Returns the verdicts by host. The first few decisions are highlighted one by one. After that, a service's tasks that
+ * were placed together count as one decision, with the counts from before it. `staysVisible` keeps it once they run.
  */
 export function ranksOf(
   snapshot: Snapshot,
@@ -129,7 +132,7 @@ function decisionsIn(snapshot: Snapshot, events: readonly TraceEvent[]): { event
   });
 }
 
-/** Words the figure by which a node is compared with the best one. */
+/** Returns texts, longest first, for the metric by which a node is compared with the best one. */
 export function rankTexts(
   [, failures, count, total]: RankedNode,
   ranking: readonly RankedNode[],
@@ -149,7 +152,7 @@ export function rankTexts(
   ];
 }
 
-/** Words why a node was chosen. A bare count from before the decision would seem to deny the tiles below it. */
+/** Returns texts for why a node was chosen. They use the past tense, because the card already shows the new task. */
 export function merits([host, , count, total]: RankedNode, ranking: readonly RankedNode[], service: string): string[] {
   const others = ranking.filter(([name]) => name !== host);
   if (others.length === 0) return [];
@@ -163,7 +166,7 @@ export function merits([host, , count, total]: RankedNode, ranking: readonly Ran
   return [plural(count, { one: `had # task of ${service}`, other: `had # tasks of ${service}` }), t`had ${count}`];
 }
 
-/** Words what a node gets, longest first. `gain` names its only new task. */
+/** Returns texts, longest first, for the tasks that a node gets. `gain` names the task if there is only one. */
 export function gainTexts(given: number, gain?: string): string[] {
   return [
     ...(gain ? [t`gets ${gain}`] : []),

@@ -17,7 +17,7 @@ export interface Session {
   lostRelay?: string;
 }
 
-/** After an election every node registers again, whichever manager it used. It is not Ready then. */
+/** Returns the failed manager that relayed a Ready node's session. In an election's reconnects, no node is Ready. */
 export function lostRelay(host: string, snapshot: Snapshot, events: readonly TraceEvent[]): string | undefined {
   if (nodeOfMachine(snapshot, host)?.state !== 'ready') return undefined;
   const event = events.findLast(

@@ -1,12 +1,12 @@
-/** Chooses what gets the halo. */
+/** Chooses the objects to highlight because the caption's headline mentions them (its "subject"). */
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Tile } from '../../parts/tile.ts';
 import type { OverviewModel } from './model.ts';
 
-/** A halo around more would single nothing out. */
+/** Highlighting more would single nothing out. */
 const MOST = 4;
 
-/** Returns the tasks that the headline names or, if there are none, its nodes. A task shares the halo with its replacement until that runs. */
+/** Returns the tasks that `words` name, or else the nodes. A replaced task counts until its replacement runs. */
 export function subjectOf({ nodes, pending, following }: OverviewModel, words: readonly string[]): ObjectRef[] {
   if (following) return [];
   const named = [...nodes.flatMap(({ tiles }) => tiles), ...pending].filter(

@@ -1,4 +1,7 @@
-/** Lets a click on a cable or between two cards offer the network's faults. The keyboard has them in a node's menu and in the search. */
+/**
+ * Renders invisible click targets on the cables and between the node cards, which open a menu of network faults.
+ * Keyboard users have the same faults in a node's menu and in the search.
+ */
 import { t } from '@lingui/core/macro';
 import { type JSX, type MouseEvent, memo, useState } from 'react';
 import { carryOut } from '../../../actions/effects.ts';

@@ -1,4 +1,4 @@
-/** The open list of backends, at the picture's lower edge, and the line by which it hangs from its node's port or VIP. */
+/** Renders a load balancer's list of backends at the diagram's lower edge, with a line (`stem`) to its port or VIP. */
 
 import { t } from '@lingui/core/macro';
 import { ChevronsUpDown, X } from 'lucide-react';
@@ -16,7 +16,7 @@ import type { Layout } from '../layout/layout.ts';
 import { closeList, useListPort } from './open-backends.ts';
 
 const MOST_NODES = 48;
-/** A list on another network than ingress hangs from this tag on its lane. */
+/** The width of the "VIP" tag on a network's line, where the stem starts unless the network is ingress. */
 const VIP_WIDTH = 32;
 const SMALL = {
   variant: 'quiet',
@@ -27,7 +27,7 @@ const SMALL = {
 
 interface Props {
   list: ListId;
-  /** Null under the map. */
+  /** Null if the map is shown instead of columns. */
   layout: Layout | null;
   left: number;
   width: number;

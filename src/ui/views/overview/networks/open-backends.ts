@@ -1,4 +1,4 @@
-/** Decides which list of backends the Overview shows. */
+/** Decides which load balancer's list of backends the Overview shows, and opens and closes it. */
 
 import { createContext } from 'react';
 import { create } from 'zustand';
@@ -14,7 +14,10 @@ import { findList, type ListId, subjectOf } from '../../canvas/backends/subject.
 import { type PlacedPort, portOf } from '../../parts/wiring/port-boxes.ts';
 import type { Card } from '../layout/layout.ts';
 
-/** Two typed requests that one load balancer spreads within this time open its list unasked. No timer closes it, since that would resize the cards. */
+/**
+ * A list opens by itself when its balancer sends two typed requests to different tasks within this time. No timer
+ * closes it, since that would resize the cards.
+ */
 const REPEATED_WITHIN: Micros = 60_000_000;
 
 /** The list that is on screen. */

@@ -1,4 +1,4 @@
-/** A published port in the Overview. One of the routing mesh opens into its backends. */
+/** Renders a published port in the Overview. A click on a routing mesh port toggles its list of backends. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useContext } from 'react';
 import { useCluster } from '../../../state/cluster-store.ts';

@@ -1,4 +1,4 @@
-/** Says that the managers count tasks that no longer run. It is shown only while their belief differs from the truth. */
+/** Renders a tag under the services while the managers still count tasks that no longer run. */
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
@@ -16,7 +16,7 @@ export function BeliefTag(): JSX.Element | null {
 }
 
 function beliefOf({ snapshot, withheld }: ClusterState): [text?: string, hint?: string] {
-  // An incident hides why tasks are missing.
+  // A troubleshooting exercise hides why tasks are missing.
   if (!snapshot || withheld) return [];
   const overcounted = snapshot.services.filter((service) => {
     const { count, isFailing } = statusIn(snapshot, service);

@@ -1,4 +1,4 @@
-/** Says how things are for the clients at the moment that is shown. Requests that end later have no say in whether one fails. */
+/** Summarises in one line how the simulated clients fare at the time shown. Requests that end later are ignored. */
 import { plural, t } from '@lingui/core/macro';
 import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import type { Micros } from '../../../../protocol/events.ts';
@@ -35,7 +35,7 @@ export function clientStatus(snapshot: Snapshot, history: RequestHistory): Statu
   return { tone: 'good', text: failed > 0 ? t`No request fails now` : t`No request fails` };
 }
 
-/** The caption looks further back than the window, and also at the requests between services. This text must not deny it. */
+/** Reports failures that the caption mentions: it looks further back, and also at requests between services. */
 function reportedText({ findings = [], story }: Snapshot): string | null {
   const callers = findings.flatMap((one) =>
     one.code === 'requests-failing' && one.severity === 'problem' ? [one.figures.from] : [],

@@ -1,4 +1,4 @@
-/** The title of Clients. It opens the totals, the curve of waiting times, and every visited application's answer and state. */
+/** Renders the Clients card's title, which opens the request totals, waiting times and applications' states. */
 import { t } from '@lingui/core/macro';
 import { Users } from 'lucide-react';
 import type { JSX } from 'react';

@@ -1,4 +1,7 @@
-/** The clients outside the swarm: how things are for them now, what the visitors see, and the totals. */
+/**
+ * Renders the sidebar's card for the simulated clients outside the swarm: their status, their totals, and the answer
+ * that "visitors" (clients that browse an application) last got.
+ */
 
 import { t } from '@lingui/core/macro';
 import { UserPlus } from 'lucide-react';
@@ -65,7 +68,7 @@ export function ClientsCard({ details, hasCurve }: { details: ClientsDetails; ha
 /** From these widths on, the bar has the answer beside its words. The rate's button needs more. */
 const WIDE_BAR = { withRate: 440, withoutRate: 340 } as const;
 
-/** The same on its side, for the bar under the picture. */
+/** The card as a horizontal bar, for use below the diagram. */
 export const ClientsBar = memo(function ClientsBar(): JSX.Element | null {
   return useCanFault() ? <Bar /> : null;
 });

@@ -1,6 +1,7 @@
 /**
- * The clients' waiting time over the last minute: the longest among the requests that have just ended. It goes by their end,
- * because of those that have just been sent only the quick ones are known, and every overload would seem to be over.
+ * The clients' waiting time over the last minute: the longest among the requests that have just ended. It goes by their
+ * end, because of those that have just been sent only the quick ones are known, and every overload would seem to be
+ * over.
  */
 import type { Micros } from '../../../../protocol/events.ts';
 import { type RequestHistory, waitOf } from '../../../../protocol/request-history.ts';
@@ -8,7 +9,7 @@ import { type RequestHistory, waitOf } from '../../../../protocol/request-histor
 const SPAN: Micros = 60_000_000;
 const POINTS = 31;
 
-/** Returns evenly spaced waits, of which the last is at `now`. It is empty unless a request has met a task with a CPU cost. */
+/** Returns evenly spaced waits, the last at `now`. Empty unless a request has reached a task with a CPU cost. */
 export function recentWaits({ groups, interval }: RequestHistory, now: Micros): Micros[] {
   const step = SPAN / (POINTS - 1);
   const window = Math.max(step, 2 * interval);

@@ -12,7 +12,7 @@ export function RequestCounters(): JSX.Element | null {
   const [answered, failed] = [useRequestCount('answered'), useRequestCount('failed')];
   const isInStep = useStepCount(({ step }) => step !== null);
   const overdue = useRequestCount('waiting');
-  // While the picture has figures at its queues, this is their sum.
+  // While the diagram shows queue lengths, this is their sum.
   const queued = useCluster(({ snapshot }) =>
     snapshot?.taskLoads?.some((load) => load.waiting >= LONG_QUEUE) ? totalOf(snapshot.taskLoads, 'waiting') : 0,
   );

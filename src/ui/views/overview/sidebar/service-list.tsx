@@ -1,4 +1,4 @@
-/** The services of a simulated or watched swarm, in groups. */
+/** Renders the sidebar's list of services, grouped by stack. */
 import type { JSX } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { useFailingServices } from '../../canvas/failing-services.ts';

@@ -1,4 +1,4 @@
-/** One service: its colour, its name, and its replica count between the buttons that scale it. Slots and image follow below. */
+/** Renders a service in the sidebar: icon, name, replica count between its scale buttons, slots and image. */
 
 import { t } from '@lingui/core/macro';
 import { ArrowUpCircle, Minus, Plus, Undo2 } from 'lucide-react';
@@ -40,7 +40,7 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
   const status = useServiceStatus(service);
   const summary = `${name}: ${status.summary}`;
   const failures = useFailuresNote(service);
-  // An incident hides why tasks are missing.
+  // A troubleshooting exercise hides why tasks are missing.
   const note = useCluster((state) => state.withheld !== null) ? '' : status.note || failures;
   const noteColour = isFailing || note === failures ? 'text-danger' : 'text-t3';
   const { 'data-ref': _, onClick, ...pointing } = objectProps(ref);
@@ -138,7 +138,7 @@ function Version({ service, room }: { service: ServiceView; room: number }): JSX
   );
 }
 
-/** A watched swarm's images are never shortened by their tag, and take the height that they need. */
+/** Shows the image with its tag, and the ports, for a real swarm. They wrap if necessary. */
 function ImageAndPorts({ service: { image, ports } }: { service: ServiceView }): JSX.Element {
   const published = ports
     .filter((one) => one.published > 0)

@@ -76,7 +76,7 @@ export const ServicesBar = memo(function ServicesBar(): JSX.Element | null {
   return (
     <section
       data-layer="tasks"
-      // More services have to be scrolled, which a class cannot do.
+      // More services need scrolling, which an audience cannot do.
       data-speaker-only={services.length > FEW_SERVICES || undefined}
       aria-label={t`Services`}
       className={`grid h-11.5 w-[45%] flex-none *:content-center-safe [&_h3]:sr-only [&_ul]:grid [&_ul]:grid-cols-[repeat(auto-fit,minmax(150px,1fr))] ${card}`}

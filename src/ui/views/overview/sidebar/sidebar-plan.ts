@@ -1,4 +1,4 @@
-/** Divides the sidebar's height between Services and Clients. How the cluster is doing has no say, so trouble moves no control. */
+/** Divides the sidebar's height between Services and Clients. It ignores health, so a failure moves no control. */
 
 /** The optional details below a service row. */
 export interface RowDetails {
@@ -25,7 +25,7 @@ export interface SidebarPlan extends RowDetails, ClientsDetails {
 export interface SidebarContent {
   services: number;
   headings: number;
-  /** Null for a watched swarm, which has no clients. */
+  /** `offered`: visitors can be sent. `visiting`: they are active. Null: a real swarm, without clients. */
   clients: 'plain' | 'offered' | 'visiting' | null;
   canControl: boolean;
   /** A lesson's step points at the slots. */

@@ -1,4 +1,4 @@
-/** Services above and Clients below, beside the picture. */
+/** Renders the sidebar beside the Overview's diagram: the Services card above the Clients card. */
 import { type JSX, memo } from 'react';
 import { useCanFault } from '../../../actions/quick-actions.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
@@ -16,7 +16,7 @@ export const Sidebar = memo(function Sidebar(props: SidebarWidth & { height: num
   const canFault = useCanFault();
   const isSpare = useHiddenParts(({ hidden, isSidebarSpare }) => isSidebarSpare && hidden.includes('add'));
   const hasServices = useCluster(({ snapshot }) => Boolean(snapshot?.services.length));
-  // The picture keeps its width, so half the room puts it in the middle.
+  // An empty sidebar becomes a spacer of half its width, which centres the diagram.
   if (isSpare && !hasServices) return <div className="flex-none" style={{ width: props.width / 2 }} />;
   return (
     <div

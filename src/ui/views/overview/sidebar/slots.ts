@@ -1,4 +1,4 @@
-/** Desired against actual: one slot for each replica that a service should have. */
+/** Computes the state of each slot of a service: one slot for each replica that it should have. */
 
 import type { ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { nodeWithId } from '../../../state/rows.ts';
@@ -13,7 +13,7 @@ export type SlotState = (typeof STATES)[number];
 /** More would be too narrow to see, or too slow to find for every snapshot. */
 const MOST = { slots: 20, tasks: 900 } as const;
 
-/** Returns the states by slot number. A slot without a task has no number, and gets a negative key. Finished slots are left out. */
+/** Returns the states by slot number, without finished slots. A slot that has no task gets a negative key. */
 export function slotsOf(snapshot: Snapshot, service: ServiceView): Map<number, SlotState> {
   const { id, mode, desired } = service;
   const slots = new Map<number, SlotState>();

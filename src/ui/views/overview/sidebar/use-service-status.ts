@@ -11,7 +11,7 @@ const none: ServiceStatus = { count: 0, figure: '', note: '', summary: '', isFai
 export const useServiceStatus = (service: ServiceView): ServiceStatus =>
   useCluster(useShallow(({ snapshot }) => (snapshot ? statusIn(snapshot, service) : none)));
 
-/** A replacement looks like the task that failed, so a step that asks for slots also gets a count of the failures on record. */
+/** Returns "2 failed earlier" while a lesson shows slots, since a replacement looks like the task that failed. */
 export function useFailuresNote({ id }: ServiceView): string {
   const isAsked = useDrawings(({ slot }) => slot !== undefined);
   const count = useCluster(({ snapshot }) =>
