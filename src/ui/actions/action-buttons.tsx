@@ -1,4 +1,4 @@
-/** The common actions of an object as buttons, with their keys. */
+/** Shows the common actions of a node, task or service as buttons, such as those of the inspector. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../protocol/events.ts';

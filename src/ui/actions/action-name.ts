@@ -1,4 +1,4 @@
-/** Names what Undo or Redo applies to, to follow a colon. */
+/** Gives the name of what Undo or Redo applies to, as in "Undo: kill node3". */
 import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { faultLabel } from '../../course/format/fault-text.ts';
@@ -6,7 +6,7 @@ import type { Fault } from '../../protocol/faults.ts';
 import type { UserAction } from '../../protocol/undo.ts';
 import type { Replacement } from '../state/activity/record.ts';
 
-/** `isBrief` leaves out the words that most commands share, so that a narrow button shows those that differ. */
+/** `isBrief` drops the words that most commands share, so that a narrow button shows those that differ. */
 export function actionName(action: UserAction | Replacement, isBrief = false): string {
   if ('cluster' in action) return action.isRestart ? t`start over` : t`change the cluster`;
   switch (action.kind) {
@@ -44,7 +44,7 @@ export function actionName(action: UserAction | Replacement, isBrief = false): s
   }
 }
 
-/** The buttons on a node say Kill and Start. */
+/** Names a power fault as the node's buttons do (Kill and Start), and any other fault by its label. */
 function faultName(fault: Fault): string {
   if (fault.kind === 'power-off' || fault.kind === 'power-on') {
     const node = fault.machine;

@@ -1,6 +1,6 @@
 /**
  * The table of everything that a button, the context menu, the palette or a key can do to a node, container or service.
- * An action yields effects (`effects.ts`), so that each click can print the command that it stands for.
+ * An action returns effects (`effects.ts`), so that each click can print its equivalent command.
  */
 
 import { t } from '@lingui/core/macro';
@@ -25,7 +25,7 @@ import { commandHost, type Effect } from './effects.ts';
 import { partitionEffects, reconnectEffect } from './link-effects.ts';
 import { killEffect } from './quick-actions.ts';
 
-/** The object of an action, with its related rows. */
+/** The object that an action applies to, with its related snapshot rows. A machine is the host of a node. */
 export interface Subject {
   snapshot: Snapshot;
   machine?: MachineView;
@@ -44,13 +44,13 @@ export interface Action {
   isOffered?(subject: Subject): boolean;
   /** A rare action appears in the menu and the palette, but gets no button. */
   isRare?: true;
-  /** A double click on its button performs it twice. Others would undo themselves, or fail. */
+  /** A double click on its button performs it twice. Other actions would undo themselves, or fail. */
   isRepeatable?: true;
-  /** The menu of a node's cable offers it. */
+  /** The context menu of a node's network cable offers it too. */
   isOfCable?: true;
-  /** It looks into one container, so several selected objects do not offer it. A watched swarm says why it cannot. */
+  /** It inspects one container, so a multiple selection does not offer it. A real swarm says why if it cannot. */
   isDebug?: true;
-  /** Returns why the action is not possible now, or null. */
+  /** Returns why the action is not possible now, or null if it is. */
   disabled(subject: Subject): string | null;
   effects(subject: Subject): Effect[];
 }
@@ -172,7 +172,7 @@ const nodeActions: readonly Action[] = [
 
 type Choice = readonly [label: string, effects: (node: string) => Effect[]];
 
-/** A fault that one menu entry switches on and off. */
+/** Returns an action that switches a fault on, or off if `isOn` says that the machine has it. */
 function toggle(id: string, isOn: (machine: MachineView) => boolean, on: Choice, off: Choice): Action {
   const choice = ({ machine }: Subject): Choice => (machine && isOn(machine) ? off : on);
   return {
@@ -381,7 +381,7 @@ export const actions = {
   service: serviceActions,
 };
 
-/** Looks up the rows of an object. Returns null if it no longer exists. */
+/** Looks up an object's rows in the snapshot. Returns null if it no longer exists. */
 export function subjectOf(snapshot: Snapshot | null, ref: ObjectRef | null): Subject | null {
   if (!snapshot || !ref) return null;
   const { kind, id } = splitRef(ref);
@@ -425,9 +425,9 @@ export function actionsFor(subject: Subject | null): readonly Action[] {
 export const opensForm = (action: Action, subject: Subject): boolean =>
   action.effects(subject).some(({ type }) => type === 'form' || type === 'call');
 
-/** A watched swarm allows only commands to a manager, and only with `--allow-write`. */
+/** Returns true if the page may offer the action. A real swarm takes only manager commands, with `--allow-write`. */
 function isAllowed(action: Action, subject: Subject): boolean {
-  // An incident withholds the specs that a form would show.
+  // An incident (a troubleshooting exercise) hides the specs that a form would show.
   if (useCluster.getState().withheld && opensForm(action, subject)) return false;
   if (!isWatched(subject) || action.isDebug) return true;
   if (!hasCapability('write')) return false;

@@ -1,4 +1,4 @@
-/** Everything that can be added to the cluster, for the Add menu and the search. */
+/** Lists everything that can be added to the cluster, for the Add menu and the search palette. */
 import { t } from '@lingui/core/macro';
 import { hasCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
@@ -13,7 +13,7 @@ export interface Addition {
 
 const form = (object: NewObject): Effect => ({ type: 'form', form: { kind: 'add', object } });
 
-/** A watched swarm can only be given a service, and an incident is solved in the terminal. */
+/** A real swarm can only be given a service. An incident exercise gets nothing: it is solved in the terminal. */
 export function additions(): Addition[] {
   if (!hasCapability('write') || useCluster.getState().withheld) return [];
   const service = { label: t`Service`, description: t`Containers that Swarm keeps running`, effect: form('service') };

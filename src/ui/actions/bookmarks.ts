@@ -1,4 +1,4 @@
-/** Named timestamps on any branch. They are dropped when another cluster is loaded. */
+/** Stores the user's bookmarks: named times on any branch of the history. Loading another cluster drops them. */
 
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
@@ -19,7 +19,7 @@ export interface Bookmark {
 }
 
 interface BookmarkState {
-  /** In order of time. */
+  /** The bookmarks are sorted by time. */
   list: readonly Bookmark[];
   sessionNumber: number;
 }
@@ -28,19 +28,17 @@ export const useBookmarks = create<BookmarkState>()(() => ({ list: [], sessionNu
 
 let last = 0;
 
-/** Returns the bookmarks of the loaded cluster. */
 export function bookmarksOf(state: BookmarkState, sessionNumber: number): readonly Bookmark[] {
   return state.sessionNumber === sessionNumber ? state.list : none;
 }
 const none: readonly Bookmark[] = [];
 
-/** Returns the name of a bookmark that the user has not named. */
 export function defaultName(at: Micros): string {
   const time = timeText(at, 1);
   return t`Bookmark ${time}`;
 }
 
-/** Bookmarks the moment that is shown and returns the bookmark's id. */
+/** Bookmarks the time that is shown and returns the bookmark's id. */
 export function addBookmark(): number {
   const { snapshot, branch, sessionNumber, view } = useCluster.getState();
   const at = snapshot?.now ?? 0;
@@ -75,7 +73,6 @@ export function removeBookmark(id: number): void {
   noteUserWork();
 }
 
-/** Switches to the bookmark's branch and time. */
 export async function goToBookmark({ branch, at }: Bookmark): Promise<void> {
   if (useCluster.getState().branch !== branch) await showBranch(branch);
   await lookAt({ at });

@@ -1,4 +1,4 @@
-/** Says where the failure test is offered: in a simulated cluster with services, on a page that allows faults and has a side panel. */
+/** Decides whether to offer the failure test, which needs simulated services, permitted faults and a side panel. */
 import { hasCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';

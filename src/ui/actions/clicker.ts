@@ -1,4 +1,4 @@
-/** Routes a presentation clicker's keys: Page Down and Page Up, and in presentation mode or a deck also the arrows and Space. */
+/** Routes a presentation clicker's keys: Page Down and Up, and in presentation mode or a deck the arrows and Space. */
 import { useSettings } from '../state/settings.ts';
 import { TEXT_FIELDS } from './typing.ts';
 
@@ -7,13 +7,13 @@ export type Direction = 'next' | 'back';
 /** Returns true if it handled the click. */
 export type ClickHandler = (direction: Direction) => boolean;
 
-/** A click is offered to these in order. */
+/** The parts that can handle a click, in order of priority. */
 const RECEIVERS = ['scene', 'story', 'presentation', 'lesson'] as const;
 type Receiver = (typeof RECEIVERS)[number];
 
 const handlers = new Map<Receiver, ClickHandler>();
 
-/** Returns a function that stops listening. */
+/** Registers the receiver's handler. Returns a function that removes it. */
 export function onClicker(receiver: Receiver, handler: ClickHandler): () => void {
   handlers.set(receiver, handler);
   updateListener();
@@ -23,7 +23,7 @@ export function onClicker(receiver: Receiver, handler: ClickHandler): () => void
   };
 }
 
-/** Takes the keys in place of the receivers. An embedded page shares them with the page around it. */
+/** Handles the keys instead of the receivers. An embedded page uses it to share them with its parent page. */
 interface Router {
   handle: ClickHandler;
   takesArrows: boolean;
@@ -38,7 +38,7 @@ export function routeClicker(next: Router | null): void {
 
 let spare: ((direction: Direction) => void) | null = null;
 
-/** Listens to the keys that neither a receiver nor the focused element needs. Returns a function that stops listening. */
+/** Handles the clicks that no receiver or focused element needs. Returns a function that stops listening. */
 export function onSpareClick(handler: (direction: Direction) => void): () => void {
   spare = handler;
   updateListener();
@@ -64,12 +64,12 @@ function updateListener(): void {
   else removeEventListener('keydown', onClickerKey, true);
 }
 
-/** Does what the clicker's button does. Returns false if nothing handles it. */
+/** Offers a click to each receiver in turn. Returns false if none handles it. */
 export function click(direction: Direction): boolean {
   return RECEIVERS.some((receiver) => handlers.get(receiver)?.(direction));
 }
 
-/** Also handles the keys of the window with the speaker notes. */
+/** Handles a key of this window, or of the window with the speaker notes. */
 export function onClickerKey(event: KeyboardEvent): void {
   if (event.key === 'Tab') noteTab(event.view);
   const direction = directionOf(event);
@@ -91,7 +91,7 @@ const ARROW_CONTROLS = 'input, [role=tablist], [role=slider]';
 const LISTS = '[role=tree], [role=grid], [role=listbox]';
 const SPACE_CONTROLS = 'button, summary, input, [role=button]';
 
-/** Space presses a button that was reached with Tab, but not one on which a click has left the focus. */
+/** True if Tab has set the focus. Space presses such a button, but not one on which a click has left the focus. */
 let isTabbing = false;
 
 function noteTab(view: Window | null): void {

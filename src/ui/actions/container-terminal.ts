@@ -1,6 +1,6 @@
 /**
- * Opens a container's shell or prints its logs. Unlike other buttons' commands, these are typed at a prompt: a shell needs
- * the keys, and logs are read from the moment that is shown. A command that is running there is never interrupted.
+ * Opens a container's shell or prints its logs. Unlike other buttons' commands, these are typed at a prompt: a shell
+ * needs the keys, and logs are read at the time that is shown. A running command is never interrupted.
  */
 import { t } from '@lingui/core/macro';
 import { isLaptop } from '../../protocol/start.ts';
@@ -29,7 +29,7 @@ export async function freeTerminal(host: string, preferred: string): Promise<str
   return null;
 }
 
-/** A note would not appear until the running command has ended, so a dialog says it. */
+/** Says in a dialog that the terminal is busy. A note in the terminal would wait for the running command. */
 function reportBusy(host: string): void {
   showTerminal(host);
   openForm({ kind: 'busy', host });
@@ -62,6 +62,6 @@ export async function openShell(host: string, container: string): Promise<void> 
     // `docker-machine ssh` gives a command no TTY.
     typeCommand(terminal, terminal === host ? command : `ssh -t ${host} ${command}`);
   }
-  // The shell echoes a key only while time runs. A hold of Raft messages controls time itself.
+  // The shell echoes a key only while time runs. While Raft messages are held back, that mode controls time.
   if (!useCluster.getState().snapshot?.raftHold) setPlaying(true);
 }

@@ -1,10 +1,10 @@
-/** The commands that call from a container, or open a shell in it. A debug container brings a tool that the image lacks. */
+/** Builds the commands that run a tool or a shell in a container, or in a debug container if the image lacks it. */
 import type { DebugInfo, DebugTool } from '../../protocol/debug-info.ts';
 
 /** Docker accepts the first 12 digits of an id, as `docker ps` prints them. */
 export const shortId = (container: string): string => container.slice(0, 12);
 
-/** Returns the command up to the program's name. `flags` apply to both `exec` and `run`. */
+/** Returns a `docker exec` or `docker run` command without the program. `flags` apply to both. */
 export function enterCommand(
   container: string,
   { tools, freeName }: DebugInfo,

@@ -1,11 +1,11 @@
-/** Finds a place for text that is typed while a modal dialog is open and none of its text fields has the focus. */
+/** Finds a field for text that is typed while a modal dialog is open and none of its fields has the focus. */
 import { useDialog } from '../state/dialog.ts';
 
 const openDialogs = (): HTMLDialogElement[] => [...document.querySelectorAll<HTMLDialogElement>('dialog[open]')];
 
 export const isDialogOpen = (): boolean => openDialogs().length > 0;
 
-/** A dialog has been asked for, and still waits for its code or its contents. */
+/** Returns true if a dialog has been requested, and still waits for its code or its contents. */
 export const isLoadingDialog = (): boolean => useDialog.getState().dialog !== null && !isDialogOpen();
 
 /** Returns the first visible field of the front dialog that takes free text. */

@@ -1,4 +1,4 @@
-/** Carries out what a button, menu item or gesture stands for, and prints the matching command in the terminal that is on screen. */
+/** Runs the effects (commands, faults, forms) of a button, menu item or gesture, and prints the equivalent command. */
 
 import { t } from '@lingui/core/macro';
 import type { ButtonRequest, ButtonResult } from '../../protocol/buttons.ts';
@@ -20,7 +20,7 @@ export type Effect =
   /** With `host` null, the command runs on any reachable manager. For `skipsSeconds`, see `ButtonRequest`. */
   | { type: 'command'; host: string | null; command: string; skipsSeconds?: number }
   | { type: 'call' | 'shell' | 'logs'; host: string; container: string }
-  /** Asks a manager for a task's logs, as a watched swarm must. */
+  /** Asks a manager for a task's logs, which is the only way on a real swarm. */
   | { type: 'task-logs'; task: string }
   /** `note` describes a fault that no single command stands for. */
   | { type: 'fault'; fault: Fault; note?: string }
@@ -28,10 +28,10 @@ export type Effect =
   /** Creates a node and joins it; with `machine`, joins that existing host. */
   | { type: 'join'; role: 'manager' | 'worker'; machine?: string }
   | { type: 'form'; form: FormRequest }
-  /** Opens the link panel. */
+  /** Opens the panel for the quality of the machine's network links. */
   | { type: 'links'; machine: string };
 
-/** Returns the manager to run a command on: `preferred` if the leader can reach it, else the leader, else any that runs. */
+/** Returns the manager for a command: `preferred` if the leader reaches it, else the leader, else any that runs. */
 export function commandHost(snapshot: Snapshot, preferred: string | null): string | null {
   const only = onlyShell();
   if (only) return only;
@@ -43,7 +43,7 @@ export function commandHost(snapshot: Snapshot, preferred: string | null): strin
   return ((isCutOff ? (leader ?? own) : (own ?? leader)) ?? usable[0])?.name ?? null;
 }
 
-/** Starts all effects in order, without waiting for any. They are one action, which one Undo takes back. */
+/** Starts all effects in order, without waiting for any. One Undo takes them all back. */
 export function carryOut(effects: readonly Effect[]): void {
   for (const [index, effect] of effects.entries()) void perform(effect, index > 0);
 }
@@ -110,7 +110,7 @@ export function shownTerminal(): string {
   return onlyShell() ?? useDock.getState().terminalHost ?? snapshot?.machines[0]?.name ?? '';
 }
 
-/** The awaited snapshot never comes if the user turns to another moment or cluster first. */
+/** Limits the wait, because the snapshot never comes if the user seeks or loads another cluster first. */
 const SNAPSHOT_PATIENCE_MS = 2000;
 
 /** Waits for a snapshot that satisfies the condition. */
@@ -146,7 +146,7 @@ async function runCommand(
       { kind: 'command', terminal, host, command, queue: on === null ? 'swarm' : command, skipsSeconds },
       continues,
     );
-  // A watched swarm has only one shell.
+  // A real swarm has only one shell.
   typeCommand(host, command);
   return done;
 }
@@ -154,7 +154,7 @@ async function runCommand(
 /** The replica counts that were asked for and that the snapshot does not show yet, by service id. */
 const requestedReplicas = new Map<string, { replicas: number }>();
 
-/** A click builds on the clicks before it, even if their commands are still running. */
+/** Scales by one from the last requested count, so that quick clicks add up while their commands still run. */
 async function scale(id: string, by: 1 | -1, continues: boolean): Promise<ButtonResult> {
   const { snapshot, sessionNumber } = useCluster.getState();
   const service = snapshot?.services.find((row) => row.id === id);
@@ -184,7 +184,7 @@ async function injectFault(fault: Fault, note: string | undefined, continues: bo
   if (note) printNote(terminal, note);
   if (fault.kind !== 'power-off' && fault.kind !== 'power-on') return done;
   await shown((now) => machineNamed(now, fault.machine)?.power !== (fault.kind === 'power-off'));
-  // The terminal leaves a node that dies, and the command has to stay in sight.
+  // The terminal switches away from a node that dies, so the command is printed again in the new one.
   if (shownTerminal() !== terminal) announce(shownTerminal());
   return done;
 }

@@ -1,4 +1,4 @@
-/** Runs the failure test, repeats its experiments, and keeps track of whether its report still describes the cluster. */
+/** Runs the failure test, which tries faults and reports what breaks; repeats its experiments; marks stale reports. */
 import type { EventKind } from '../../protocol/events.ts';
 import type { Experiment } from '../../protocol/failure-test.ts';
 import { eventsShown, onNewSession, subscribeToEvents, useCluster, type ViewId } from '../state/cluster-store.ts';
@@ -62,7 +62,7 @@ export function closeFailureTest(): void {
   document.getElementById(TEST_BUTTON_ID)?.focus();
 }
 
-/** Tests the cluster that is shown. A cancelled test leaves the previous report, and Undo. */
+/** Tests the cluster that is shown. A cancelled test keeps the previous report, and the Undo of the last fix. */
 export async function runFailureTest(): Promise<void> {
   const { progress, isImporting, deployment } = useFailureTest.getState();
   if (progress || isImporting) return;
@@ -79,7 +79,7 @@ export async function runFailureTest(): Promise<void> {
     const report = isCancelled ? null : (await call({ call: 'failure-test' })).report;
     if (run !== lastRun) return;
     if (!report) return closeEmptyTestPanel();
-    // The recap of the deployment would keep the headline out of the caption.
+    // The caption would go on summarising the deployment, instead of showing the test's headline.
     dismissRecaps(useCluster.getState().snapshot?.eventCount ?? 0);
     showTestReport(report, branch);
   });
@@ -103,7 +103,7 @@ export function watchExperiment(experiment: Experiment): Promise<void> {
   });
 }
 
-/** Failing calls are seen on the arrows. Elections, and tasks that move or are replaced, are seen on the nodes. */
+/** Returns the view that shows an experiment best: Application for failing calls, and otherwise the Overview. */
 function viewFor({ failures, tolerated = [] }: Experiment): ViewId {
   return [...failures, ...tolerated].some(({ is, callers }) => is === 'requests-failing' || callers.length > 0)
     ? 'application'

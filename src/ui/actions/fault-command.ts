@@ -1,4 +1,4 @@
-/** Gives the command that causes a fault. It works when typed here, and on real hosts. */
+/** Translates a fault into the shell command that causes it. The command works here and on real hosts. */
 
 import { closingRule, ruleText } from '../../docker/firewall.ts';
 import { type Fault, isRaftMove, nextWrittenValue, WRITTEN_LABEL } from '../../protocol/faults.ts';
@@ -44,7 +44,7 @@ export function faultCommand(
     case 'cable-cut':
       return asRootOn(fault.machine, 'ip link set eth0 down');
     case 'cable-mend':
-      // No other host reaches it.
+      // No other host can reach a disconnected machine.
       return fault.machine === terminal ? asRootOn(terminal, 'ip link set eth0 up') : null;
     case 'clock-jump':
       return asRootOn(fault.machine, `date -s ${fault.seconds < 0 ? '' : '+'}${fault.seconds}seconds`);

@@ -1,4 +1,4 @@
-/** Fetches a text file from the web, without credentials. Each failure is an error whose message gives the cause and what to do. */
+/** Fetches a text file from the web, without credentials. Each error's message gives the cause and what to do. */
 import { t } from '@lingui/core/macro';
 import { decodeTextOrNull } from '../../lib/decode-text.ts';
 import { readAll, TooLarge } from '../../sandbox/saved/link-packing.ts';
@@ -14,13 +14,13 @@ export interface FetchedText {
 }
 
 export class NotFound extends Error {}
-/** Further requests would only prolong the host's refusal. */
+/** The host has answered with status 429. Further requests would only prolong its refusal. */
 export class RateLimited extends Error {}
 
 /** The files that can stand for a folder, the likeliest first. */
 export const INDEX_PAGES = ['README.md', 'index.json', '_index.md', 'index.md', 'readme.md'];
 
-/** Fetches what a user has typed or linked to, which may be the folder of a repository. `page` is this page's address. */
+/** Fetches a typed or linked address, which may be a repository's folder. `page` is this page's address. */
 export function fetchLinked(
   typed: string,
   page: string,
@@ -42,7 +42,7 @@ export function fetchLinked(
   });
 }
 
-/** If none of the files exists, the error names the first. */
+/** Fetches the first of the files that exists. If none does, the error names the first. */
 export async function fetchFirst(
   [url, ...others]: readonly URL[],
   maxBytes: number,
@@ -82,7 +82,7 @@ export async function fetchFile(url: URL, maxBytes: number, cancelled: AbortSign
   );
 }
 
-/** `file` names it in a message. */
+/** Fetches one URL as text. `file` is its name in error messages. */
 async function request(url: URL, file: string, maxBytes: number, cancelled: AbortSignal): Promise<FetchedText> {
   const { host } = url;
   const timeout = AbortSignal.timeout(TIMEOUT_SECONDS * 1000);
@@ -107,7 +107,7 @@ async function request(url: URL, file: string, maxBytes: number, cancelled: Abor
   return { text, source: new URL(response.url) };
 }
 
-/** A browser hides why a request failed. One whose answer the page does not read tells whether the host answers at all. */
+/** Returns why a fetch failed. Browsers hide that, so a `no-cors` request tests whether the host answers at all. */
 function whyUnread(url: URL, signal: AbortSignal): Promise<string> {
   const { host } = url;
   return fetch(url, { ...ANONYMOUS, signal, method: 'HEAD', mode: 'no-cors' }).then(

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 
 export const isLoopback = (hostname: string): boolean => /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 
-/** Returns the address to fetch for one that a user has typed or linked to. A repository's folder stands for its file `index`. */
+/** Returns the URL to fetch for a typed or linked address. A repository's folder stands for its file `index`. */
 export function fileAddress(typed: string, page: string, index?: string): URL {
   const text = typed.trim();
   const address = /^[\w-]+(\.[\w-]+)+(:\d+)?\//.test(text) ? `https://${text}` : text;
@@ -25,7 +25,7 @@ export function fileAddress(typed: string, page: string, index?: string): URL {
   return file;
 }
 
-/** The address of a folder ends in a slash. Returns null unless the address is a repository's or a gist's page. */
+/** Returns the raw URL for a repository's or a gist's page, or else null. That of a folder ends in a slash. */
 export function rawAddress({ host, origin, pathname, hash }: URL): URL | null {
   const path = pathname.replace(/(\.git)?\/?$/, '');
   const inRepository = (root: string, view = 'tree', rest = '/HEAD'): URL =>
@@ -36,19 +36,19 @@ export function rawAddress({ host, origin, pathname, hash }: URL): URL | null {
   }
   if (host === 'gist.github.com') {
     const [, gist, revision = '', file] = /^(\/[^/]+\/[\da-f]+)(?:\/raw)?(\/[\da-f]{40})?(\/.+)?$/.exec(path) ?? [];
-    // The anchor of `lab.md` is `#file-lab-md`, or `#file-lab-md-L3` for a line. Without a name, a gist serves its first file.
+    // `lab.md` has the anchor `#file-lab-md`, or `#file-lab-md-L3`. Without a name, a gist serves its first file.
     const named = /^#file-(.+?)(?:-([a-z]+))?(?:-L[\dC]+)*$/.exec(hash)?.slice(1).filter(Boolean).join('.');
     return gist
       ? new URL(`https://gist.githubusercontent.com${gist}/raw${revision}${file ?? (named ? `/${named}` : '')}`)
       : null;
   }
-  // Any host can run GitLab. Its paths tell it.
+  // Any host can run GitLab, so it is recognised by its paths.
   const [, project, view, rest] = /^(.+)\/-\/(blob|raw|tree)(\/.+)$/.exec(path) ?? [];
   if (project) return inRepository(`${origin}${project}/-/raw`, view, rest);
   return host === 'gitlab.com' && /^(\/[^/-][^/]*){2,}$/.test(path) ? inRepository(`${origin}${path}/-/raw`) : null;
 }
 
-/** The anchor of a gist's file has lost its capitals and underscores. Returns the addresses that its usual spellings have. */
+/** Returns the URLs for the usual spellings of a gist's file, whose anchor has lost capitals and underscores. */
 export function gistSpellings(raw: string): string[] {
   const capitals = [/^$/, /.+/, /^./, /\b./g];
   return ['-', '_'].flatMap((joint) =>
@@ -60,7 +60,7 @@ export function gistSpellings(raw: string): string[] {
   );
 }
 
-/** GitLab's address does not tell where a branch with slashes ends. Returns it for a branch with up to three, which are encoded. */
+/** Returns the URL for a branch name with 0 to 3 slashes, because GitLab's does not show where the name ends. */
 export function gitlabBranchings(raw: string): string[] {
   const longer = (address: string): string => address.replace(/(\/-\/raw\/[^/]+)\/(?=[^/?]+\/)/, '$1%2F');
   return [raw, longer(raw), longer(longer(raw)), longer(longer(longer(raw)))];
@@ -73,7 +73,7 @@ export function repositoryRoot(raw: string): string | null {
   return root.exec(raw)?.[0].concat('/') ?? null;
 }
 
-/** GitLab allows cross-origin requests for its API, but not for raw files. */
+/** Returns the API URL of a raw GitLab file, or null. Only the API allows cross-origin requests. */
 export function gitlabApiAddress({ origin, pathname }: URL): URL | null {
   const [, project, ref, path] = /^\/(.+?)\/-\/raw\/([^/]+)\/(.+)$/.exec(pathname) ?? [];
   const encoded = (text = ''): string => text.replaceAll('/', '%2F');

@@ -1,4 +1,4 @@
-/** One finding in the words of the table, for the problem list and for Why: symptom, age, cause, command and remedy. */
+/** Shows a diagnosed finding (symptom, age, cause, command, remedy) in the problem list and the inspector's Why tab. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
@@ -92,7 +92,7 @@ function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-/** Says when a finding began, because its counts change while it lasts. A watched swarm may have had it before the watcher started. */
+/** Shows a finding's age, as its counts change while it lasts. On a real swarm it may predate the connection. */
 function Age({ since }: { since: Micros }): JSX.Element {
   const seconds = useCluster(({ snapshot }) => Math.max(0, Math.floor(((snapshot?.now ?? since) - since) / SECOND)));
   const hasWholeHistory = useCapability('wholeHistory');
@@ -143,7 +143,7 @@ function runInTerminal(wanted: string | undefined, command: string): void {
   typeCommand(host, command);
 }
 
-/** Most embedded pages have no terminal, and a watched swarm has one on a single host. */
+/** Returns true if the page has a terminal on the host. Most embeds have none, and a real swarm has only one. */
 function hasTerminalOn(host: string | undefined): boolean {
   if (!document.getElementById('terminal')) return false;
   if (host === undefined) return true;

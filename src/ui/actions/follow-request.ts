@@ -1,4 +1,4 @@
-/** Follows a request as a story on the playhead. */
+/** Follows one request through the cluster, by playing its way as a story: a captioned sequence in slow motion. */
 
 import { t } from '@lingui/core/macro';
 import { routesAt } from '../../diagnosis/requests/proxy-routes.ts';
@@ -16,19 +16,19 @@ import { printNote } from '../state/terminal-sessions.ts';
 import { call } from '../state/worker-client.ts';
 import { shownTerminal } from './effects.ts';
 
-/** Long enough for the retransmission after 7 s, which usually gets past a dead task. */
+/** The timeout leaves time for the retransmission after 7 s, which usually gets past a dead task. */
 const TIMEOUT_MS = 8000;
-/** Time is advanced in these steps until the answer is there, and after a POST once more for the work that follows it. */
+/** Time advances in these steps until the response arrives. After a POST, more passes for the work it causes. */
 const STEP_SECONDS = 0.25;
 export const AFTERMATH_SECONDS = 1.25;
 
-/** A story would give an incident's fault away, and the sides of a comparison share one playhead. */
+/** Returns false in an incident exercise, whose fault a story would reveal, and in a comparison (one playhead). */
 export function useCanFollow(): boolean {
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   return useComparison(({ active }) => active === null) && !isWithheld && !isComparisonFrame();
 }
 
-/** Plays the story in a view that draws it, or pauses at `ms` of it. If it cannot, the terminal says why, and this returns false. */
+/** Plays the request's story, or pauses `ms` into it. On failure, prints the reason and returns false. */
 export function followRequest(request: RequestRef, ms?: number): Promise<boolean> {
   return reported(async () => {
     await presentShown();
@@ -41,7 +41,10 @@ export function followRequest(request: RequestRef, ms?: number): Promise<boolean
   });
 }
 
-/** A lesson's goals see only the snapshots that the page receives, and a story's all precede the request's end. */
+/**
+ * Waits until the page shows the present. A lesson's goals see only the snapshots that the page receives, and those of
+ * a story all precede the request's end.
+ */
 async function presentShown(): Promise<void> {
   const before = useCluster.getState();
   const { eventCount } = await call({ call: 'moment' });
@@ -56,7 +59,7 @@ async function presentShown(): Promise<void> {
   });
 }
 
-/** Sends a request from outside the cluster, lets just the time pass that it needs, and follows it. A `form` is posted. */
+/** Sends a request from outside the cluster, advances time until it ends, and follows it. A `form` is posted. */
 export function sendAndFollow(host: string, port: number, form = '', route = firstRoute(port)): Promise<boolean> {
   const options = [route?.isSecure && '-k', route?.host && `-H 'Host: ${route.host}'`, form && `-d ${form}`];
   const url = `${route?.isSecure ? 'https' : 'http'}://${host}:${port}${route?.path ?? '/'}`;
@@ -72,7 +75,7 @@ export function sendAndFollow(host: string, port: number, form = '', route = fir
   });
 }
 
-/** A proxy needs the name and path of one of its sites. */
+/** Returns the first site of the reverse proxy on this port, whose host name and path the request needs. */
 function firstRoute(port: number): ProxyRoute | undefined {
   const { snapshot } = useCluster.getState();
   return snapshot ? routesAt(snapshot, port)[0] : undefined;
@@ -133,17 +136,17 @@ async function reported(follow: () => Promise<boolean>): Promise<boolean> {
   }
 }
 
-/** Pauses at this time of the story. */
+/** Pauses `ms` into the story. */
 export async function seekStory(ms: number): Promise<void> {
   await call({ call: 'seek-story', ms: Math.max(0, ms) });
 }
 
-/** Returns to the moment from which the request was followed. Time plays if it did then. */
+/** Returns to the time from which the request was followed, and resumes playback if it was playing then. */
 export async function stopFollowing(): Promise<void> {
   await call({ call: 'seek-story', ms: null });
 }
 
-/** Like `stopFollowing`, and resolves when the page shows that moment. */
+/** Calls `stopFollowing`, and resolves when the page has left the story. */
 export async function leaveStory(): Promise<void> {
   await stopFollowing();
   await storeUntil(() => !isFollowing(useCluster.getState()));

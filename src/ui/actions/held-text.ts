@@ -1,4 +1,4 @@
-/** Keeps the text that is typed while a cluster forms, a lesson sets it up or a dialog's code loads, until there is a place for it. */
+/** Buffers text that is typed while a cluster, a lesson's setup or a dialog is loading. `typing.ts` delivers it. */
 
 import { useActivity } from '../state/activity/activity.ts';
 import { useCluster } from '../state/cluster-store.ts';
@@ -6,7 +6,7 @@ import { isHeldForSetup } from '../state/setup-hold.ts';
 import { isLoadingCluster, isReplacingCluster } from '../state/worker-client.ts';
 import { isDialogOpen, isLoadingDialog } from './dialog-typing.ts';
 
-/** `failed`: the cluster that the text waited for has not come. `replayed`: it was typed over a cluster that saved work was to replace. */
+/** `failed`: the awaited cluster did not load. `replayed`: saved work was replacing the cluster meanwhile. */
 export type HoldOutcome = 'ready' | 'failed' | 'replayed';
 
 let held = '';
@@ -15,7 +15,7 @@ let frame = 0;
 
 const isLoading = (): boolean => isLoadingCluster() || isLoadingDialog() || useActivity.getState().hidesCluster;
 
-/** Commands also wait for a lesson's setup: a file that they wrote would stay in the old cluster, or count as the lesson's own. */
+/** Text also waits for a lesson's setup, or a file that it writes would stay behind or count as the lesson's. */
 const isWaiting = (): boolean => isLoading() || (isHeldForSetup() && !isDialogOpen());
 
 export const isHoldingText = (): boolean => held !== '';
@@ -30,7 +30,7 @@ export function dropHeldText(): void {
   cancelAnimationFrame(frame);
 }
 
-/** `deliver` gets the whole text once. */
+/** Adds text to the buffer. `deliver` gets the whole buffer once, when loading has ended. */
 export function holdText(text: string, deliver: (text: string, outcome: HoldOutcome) => void): void {
   const isFirst = !isHoldingText();
   wasReplacing = isReplacingCluster() || (wasReplacing && !isFirst);

@@ -1,7 +1,7 @@
-/** When the control that has the keyboard focus disappears, a neighbour gets it, so that the user keeps their place. */
+/** Moves the keyboard focus to a neighbour when the focused control disappears, so that users keep their place. */
 
 const FOCUSABLE = 'button, a[href], input, select, summary, [tabindex]';
-/** A repeated key must not kill anything, and the terminal would keep the Tab key. */
+/** These never get the focus: a repeated key must not kill anything, and the terminal would trap the Tab key. */
 const UNSUITABLE = ':disabled, [tabindex="-1"], .sr-only, .xterm *, [data-control="faults"], [data-control="faults"] *';
 
 /** One ancestor of the focused element, and the position among its children of the child that contains it. */
@@ -52,7 +52,7 @@ function placesOf(element: Element | null): Place[] {
   return element && parent ? [{ parent, index: [...parent.children].indexOf(element) }, ...placesOf(parent)] : [];
 }
 
-/** Looks in the innermost ancestor that is left: first after the gap, then before it. */
+/** Returns the control after the removed one, or else before it, in the innermost ancestor that has one. */
 function neighbourAt(places: readonly Place[]): HTMLElement | undefined {
   for (const { parent, index } of places) {
     if (!parent.isConnected) continue;

@@ -1,6 +1,7 @@
 /**
- * The keyboard shortcuts. A character typed alone goes to the terminal, so as a shortcut it takes Alt, except on a page
- * without a terminal. Only Alt+V applies in the terminal and none in a text field, and those without a modifier can be turned off in the help.
+ * The keyboard shortcuts. A character typed alone goes to the terminal, so a shortcut needs Alt, except on a page
+ * without a terminal. Only Alt+V works in the terminal, and none in a text field. The help dialog can turn off those
+ * without a modifier.
  */
 
 import { t } from '@lingui/core/macro';
@@ -31,7 +32,6 @@ import { changeSpeed, lookAt, stepToNextEvent, togglePlaying } from './time-cont
 import { hasTerminal, isUnmodified, listenToTyping, TEXT_FIELDS } from './typing.ts';
 import { reverse } from './undo.ts';
 
-/** A shortcut with its description for the help. `press` returns true if it handled the key. */
 export interface KeyBinding {
   keys: string[];
   does: string;
@@ -88,7 +88,7 @@ export const keyBindings: readonly KeyBinding[] = [
       else if (historyOpen) setHistoryOpen(false);
       else if (isDockRaised(useDock.getState())) lowerDock();
       else {
-        // The projected terminal has no state of being raised, and Escape may also be meant for the browser's full screen.
+        // Presentation mode's terminal has no raised state, and Escape may be meant to end full screen too.
         if (useProjectedTerminal.getState().isShown) lowerTerminal();
         return false;
       }
@@ -127,12 +127,12 @@ export const keyBindings: readonly KeyBinding[] = [
   { keys: ['?'], does: t`Help and shortcuts`, press: () => openDialog('help') },
 ];
 
-/** Space must not start the clock after an embedded scene's last step. */
+/** Returns true in a presented talk, where Space must not start the clock after an embedded scene's last step. */
 const isRehearsed = (): boolean => useGuide.getState().stage !== null && useSettings.getState().presentationMode;
 
 let performing: typeof import('./perform.ts') | null = null;
 
-/** The actions load after the first paint. */
+/** Loads the code of the actions, which the first paint does not need. */
 async function fetchActions(): Promise<NonNullable<typeof performing>> {
   performing ??= await retrying(() => import('./perform.ts'));
   return performing;
@@ -155,7 +155,7 @@ function isPaletteKey(event: KeyboardEvent): boolean {
   return !isShell && !document.querySelector('dialog[open]');
 }
 
-/** The shell has no use for Alt+V, and a teacher presses it between two commands. */
+/** Returns true for Alt+V in the terminal. The shell does not use it, and a teacher presses it between commands. */
 export function isPageKeyInTerminal(event: KeyboardEvent): boolean {
   const { altKey, ctrlKey, metaKey, target } = event;
   const isInTerminal = target instanceof Element && target.closest('#terminal .xterm') !== null;
@@ -169,7 +169,7 @@ function undoDirection({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEven
   return key.toLowerCase() === 'y' && ctrlKey ? 'redo' : null;
 }
 
-/** Escape belongs to a dialog even before that shows. One that reports a failure or opens a link has to be seen first. */
+/** Lets Escape cancel a dialog that is still loading, unless it reports a failure or opens a link. */
 function cancelLoadingDialog(event: KeyboardEvent): void {
   if (event.key !== 'Escape' || !isLoadingDialog()) return;
   event.preventDefault();
@@ -234,7 +234,10 @@ const PUNCTUATION: Readonly<Record<string, string>> = {
   Equal: '++',
 };
 
-/** On a Mac, Option changes the character, so the key's position is tried too. Alt with an arrow or Space is the system's. */
+/**
+ * Returns the keys that an Alt combination may mean: its character, and the key at its position, because Option changes
+ * the character on a Mac. Alt with an arrow or Space is left to the system.
+ */
 export function keysUnderAlt(event: KeyboardEvent): string[] {
   const { code, shiftKey } = event;
   const atPosition = /^(?:Key|Digit)(.)$/.exec(code)?.[1]?.toLowerCase() ?? PUNCTUATION[code]?.[shiftKey ? 1 : 0];
@@ -294,7 +297,7 @@ function openMenuOfSelection(): boolean {
 
 /** Unfolds and focuses the terminal, switching to the selected node's if there is one. */
 function focusTerminal(): void {
-  // The request would wait for the next scene's terminal, which would then take the clicker's keys.
+  // On a slide, the focus request would wait for the next terminal, which would then take the clicker's keys.
   if (useGuide.getState().stage === 'slide' && !document.getElementById('terminal')) return;
   if (useProjectedTerminal.getState().isShown) openPrompt();
   const { snapshot, selection } = useCluster.getState();

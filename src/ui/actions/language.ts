@@ -1,6 +1,6 @@
 /**
- * The choice of language. Each language is a build in its own folder, with English at the top. An address of the English
- * page names no language, so it follows the user's choice; that of a translation always opens the translation.
+ * Chooses the page's language. Each language is a build in its own folder, with English at the root. The English URL
+ * names no language, so it redirects to the user's choice; a translation's URL always opens that translation.
  */
 
 import { i18n } from '#i18n';
@@ -14,10 +14,10 @@ import { embeddedIn } from './requested-view.ts';
 
 const LANGUAGE_SETTING = 'swarmscope.language';
 
-/** The page shows no cluster while it asks for the chosen language, so it starts in English after this long. */
+/** The page shows no cluster while it checks the chosen language, so it starts in English after this long. */
 const REDIRECT_TIMEOUT_MS = 4000;
 
-/** Only the names of the catalogues reach the page. */
+/** The codes of the translated languages. Only the catalogues' file names are bundled. */
 const translations = Object.keys(import.meta.glob('../../content/locales/*.po')).map((path) =>
   path.slice(path.lastIndexOf('/') + 1, -'.po'.length),
 );
@@ -28,13 +28,13 @@ const pageLanguage = (): string => i18n.locale;
 export const languageName = (language: string): string =>
   new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language;
 
-/** The development server, a served cluster, the single file and a SCORM package have only one language. */
+/** Returns the languages to switch to. The dev server, a served cluster, the single file and SCORM have none. */
 export function otherLanguages(): string[] {
   if (!import.meta.env.PROD || servedSession() !== null || !location.protocol.startsWith('http')) return [];
   return isScormPackage() ? [] : ['en', ...translations].filter((language) => language !== pageLanguage());
 }
 
-/** An embedded page keeps the language that its author chose. */
+/** Returns true if this page may redirect to the language. An embedded page keeps the one that its author chose. */
 function mayLeadTo(language: string): boolean {
   const isEmbedded = window.parent !== window || embeddedIn(location.search) !== null;
   return pageLanguage() === 'en' && !isEmbedded && otherLanguages().includes(language);
@@ -57,7 +57,7 @@ export async function chooseLanguage(language: string): Promise<void> {
   location.assign(addressIn(language));
 }
 
-/** Opens this address in the chosen language, or else calls `stay`. Reload and Back stay, because they restore the tab's work. */
+/** Redirects to the chosen language, or else calls `stay`. Reload and Back stay, as they restore the tab's work. */
 export async function followChosenLanguage(stay: () => void): Promise<void> {
   const chosen = readSetting(LANGUAGE_SETTING);
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
@@ -73,7 +73,7 @@ function folderOf(language: string): string {
 
 const addressIn = (language: string): string => `${folderOf(language)}${location.search}${location.hash}`;
 
-/** Without a connection, a language that was never visited would replace the page by the browser's error. */
+/** Returns true if the language's page is cached or reachable. Otherwise the browser would show its error page. */
 async function canLoad(language: string, signal: AbortSignal | null = null): Promise<boolean> {
   const folder = folderOf(language);
   // A browser may lack service workers, or forbid them.

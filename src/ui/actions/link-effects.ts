@@ -1,4 +1,4 @@
-/** Effects on the links between nodes: cutting a pair, partitioning the network, and changing a link's quality. */
+/** Builds the effects that cut, partition, degrade or restore the network links between nodes. */
 import { t } from '@lingui/core/macro';
 import { defaultLink, type LinkView, type Snapshot } from '../../protocol/snapshot.ts';
 import type { Effect } from './effects.ts';
@@ -18,7 +18,6 @@ export function linkEffects(links: readonly LinkView[], [a, b]: readonly [string
     .flatMap(([from, to]) => directionEffects(cut ? 'link-cut' : 'link-mend', from, to));
 }
 
-/** Changes one direction of a pair. */
 export function directionEffects(kind: DirectionFault, from: string, to: string): Effect[] {
   const notes: Partial<Record<DirectionFault, string>> = {
     'link-clog': t`Holding back packets from ${from} to ${to}.`,
@@ -39,7 +38,7 @@ export function partitionEffects(snapshot: Snapshot, side: readonly string[]): E
   return [{ type: 'fault', fault: { kind: 'partition', machines }, note }];
 }
 
-/** No other host reaches the node, so the command is only quoted. */
+/** Reconnects a node. No other host can reach it, so the command is only quoted in a note. */
 export function reconnectEffect(node: string): Effect {
   const command = 'sudo ip link set eth0 up';
   return {

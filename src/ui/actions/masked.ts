@@ -1,4 +1,4 @@
-/** Has the worker take the private values of an import out of what the page exports. */
+/** Asks the worker to replace the private values of an imported stack in data that the page exports. */
 import { isImported, type MaskedAs } from '../../protocol/import.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { call } from '../state/worker-client.ts';

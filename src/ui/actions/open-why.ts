@@ -1,4 +1,4 @@
-/** Selects an object and opens the inspector on its Why tab. */
+/** Selects an object and opens the inspector on its Why tab, which explains the object's state. */
 
 import type { ObjectRef } from '../../protocol/events.ts';
 import { useCluster } from '../state/cluster-store.ts';

@@ -1,4 +1,4 @@
-/** The actions behind the buttons that are always visible. Each prints the command that it stands for. */
+/** The actions of the permanent buttons: kill, start, add a service, set the client rate. Each prints a command. */
 
 import { t } from '@lingui/core/macro';
 import type { ButtonResult } from '../../protocol/buttons.ts';
@@ -14,7 +14,7 @@ import { containerWithId, locateTask, machineNamed, taskWithId } from '../state/
 import { hasOwnWorker } from '../state/worker-client.ts';
 import { type Effect, perform, refuse } from './effects.ts';
 
-/** Returns true if services and nodes may be changed by docker commands. A watched swarm needs `--allow-write`. */
+/** Returns true if services and nodes may be changed by docker commands. A real swarm needs `--allow-write`. */
 export const useCanChange = (): boolean => useUnlessWithheld('write');
 
 /** Returns true if nodes and containers can be killed or added, which only a simulated swarm allows. */
@@ -36,7 +36,6 @@ function switchPower(machine: string, kind: 'power-on' | 'power-off'): void {
   void perform({ type: 'fault', fault: { kind, machine } }).then(() => switching.delete(machine));
 }
 
-/** Kills a running node, or starts one that is off. */
 export function toggleNodePower(name: string): void {
   switchPower(name, machineNamed(snapshotNow(), name)?.power ? 'power-off' : 'power-on');
 }
@@ -67,7 +66,7 @@ export function killTask(taskId: string): void {
   else refuse(t`The task has no running container.`);
 }
 
-/** Runs a `docker service create` command. The first published port gets clients, except in a lesson or on a server. */
+/** Runs `docker service create`. The first published port gets clients, except in a lesson or on a server. */
 export async function addService(command: string, publishesPort: boolean): Promise<ButtonResult> {
   const result = await perform({ type: 'command', host: null, command });
   const wantsClients = publishesPort && hasOwnWorker() && !hasLesson();
@@ -86,11 +85,11 @@ export function rushHourIn(snapshot: Snapshot | null): RushHour | undefined {
   return load?.running ? load.rushHour : undefined;
 }
 
-/** The picture draws every load generator, including those of the browser and of a repeated experiment. */
+/** Returns every running load generator, including those of the Browser tab and of a repeated experiment. */
 export const runningLoads = (snapshot: Snapshot | null): LoadView[] =>
   snapshot?.network?.loads.filter(({ running }) => running) ?? [];
 
-/** Makes this the rate of all traffic, in one action. A rush hour lasts until the rate is back where it was. */
+/** Sets the rate of all traffic, as one Undo step. A rush hour (an overload) lasts until the old rate is back. */
 export async function chooseRate(perSecond: number, continues = false): Promise<void> {
   const rushHour = rushHourIn(snapshotNow());
   const order = { ...ambientOrder(perSecond), ...(rushHour && perSecond > rushHour.calmRate && { rushHour }) };
@@ -106,7 +105,7 @@ export async function setClientRate(perSecond: number, visitors?: boolean): Prom
   else if (load?.running) await stopLoad(load.id);
 }
 
-/** Lets the clients use the applications, or only send `GET /`. Stopped clients start again. */
+/** Makes the clients use the applications like visitors, or only send `GET /`. Stopped clients start again. */
 export async function switchVisitors(visitors: boolean): Promise<void> {
   const load = ambientLoad(snapshotNow());
   const order = load ? ambientOrder(load.perSecond, load.timeout / 1000) : ambientOrder(DEFAULT_CLIENT_RATE);

@@ -1,4 +1,4 @@
-/** The actions with which the user plays Raft by hand. */
+/** The actions with which the user drives Raft by hand, such as holding back or dropping its messages. */
 
 import { t } from '@lingui/core/macro';
 import type { RaftMove } from '../../protocol/faults.ts';
@@ -14,7 +14,7 @@ import { reverse } from './undo.ts';
 
 let queue: Promise<unknown> = Promise.resolve();
 
-/** Quick clicks build on each other, so each action reads the worker's state after the one before it. */
+/** Serialises the actions, so that each reads the worker's state after the one before it. */
 function inTurn(action: () => Promise<unknown>): void {
   queue = queue.then(action).catch((error: Error) => refuse(error.message));
 }
@@ -25,7 +25,7 @@ export function makeMove(move: RaftMove): void {
   inTurn(() => perform({ type: 'fault', fault: move }));
 }
 
-/** Time is paused meanwhile, or the agents' heartbeats would add entries of their own. */
+/** Holds back or releases Raft messages. A hold pauses time, or agents' heartbeats would add log entries. */
 export function holdMessages(isHeld: boolean): void {
   if (isHeld) setPlaying(false);
   if (isHeld && !hasLesson()) lowerTerminal();
@@ -35,10 +35,10 @@ export function holdMessages(isHeld: boolean): void {
   });
 }
 
-/** Waits for the moves that were clicked before it. */
+/** Undoes the last move, after those that are still queued. */
 export const undoMove = (): void => inTurn(() => reverse('undo'));
 
-/** A message that has arrived is dropped in a new branch, which begins just before its arrival. */
+/** Drops a message. One that has arrived is dropped in a new branch, which begins just before its arrival. */
 export function dropMessage({ id, from, to, departs, arrives }: MessageView): void {
   const positionNow = async (): Promise<number> =>
     (await latest()).messages
@@ -61,10 +61,10 @@ export function dropMessage({ id, from, to, departs, arrives }: MessageView): vo
   });
 }
 
-/** Enough for a command's requests to reach the leader. */
+/** This is enough time for a command's requests to reach the leader. */
 const COMMAND_SECONDS = 0.05;
 
-/** A typed command needs time, which is paused during a hold. */
+/** Advances time a little if a hold has paused it, so that a typed command can run. */
 export function letCommandRun(): void {
   if (!wantedTime(useCluster.getState()).playing) inTurn(() => call({ call: 'advance', seconds: COMMAND_SECONDS }));
 }

@@ -1,10 +1,10 @@
-/** Plays a story again. Looking back changes nothing in the cluster. */
+/** Replays a story: the captioned sequence of events that an action caused. This changes nothing in the cluster. */
 import { firstTriggerOf, type StoryView } from '../../protocol/story.ts';
 import { historyKey, isPast, useCluster } from '../state/cluster-store.ts';
 import { storeUntil } from '../state/first-paint.ts';
 import { lookAt, setPlaying } from './time-control.ts';
 
-/** Stops following the replay that is under way. */
+/** Ends the store subscription of the running replay. Null if none is running. */
 let stopFollowing: (() => void) | null = null;
 
 export const isReplaying = (): boolean => stopFollowing !== null;
@@ -14,7 +14,7 @@ function forgetReplay(): void {
   stopFollowing = null;
 }
 
-/** Plays the story from just before its first action, then returns to the newest moment. */
+/** Plays the story from just before its first action, then returns to the present. */
 export async function replayStory(told: StoryView): Promise<void> {
   const triggers = (told.parts ?? [told]).map(({ trigger }) => trigger);
   const history = historyKey(useCluster.getState());
@@ -34,7 +34,7 @@ export async function replayStory(told: StoryView): Promise<void> {
   });
 }
 
-/** Ends a replay early, and resolves when the page shows the newest moment. */
+/** Ends a replay early, and resolves when the page shows the present. */
 export async function leaveReplay(): Promise<void> {
   forgetReplay();
   await lookAt('now');

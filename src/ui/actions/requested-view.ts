@@ -1,6 +1,6 @@
 /**
- * Reads the URL parameters that choose what the page shows: `?view=raft` (or its older name `?lens=`), `?paused`, `?play`, `?filter=`, and
- * `?embed=time,terminal`, which lists the parts of a page that is embedded in a slide or an article.
+ * Reads the URL parameters that choose what the page shows: `?view=raft` (formerly `?lens=`), `?paused`, `?play`,
+ * `?filter=`, and `?embed=time,terminal`, which lists the parts of a page embedded in a slide or article.
  */
 
 import { useCluster, type ViewId } from '../state/cluster-store.ts';
@@ -9,7 +9,7 @@ import { parameterIn } from '../state/requested-session.ts';
 import { viewNamed } from '../state/views.ts';
 import { setPlaying } from './time-control.ts';
 
-/** The optional parts of an embedded page. `views` is accepted for `lenses`. */
+/** The optional parts of an embedded page. `lenses` means the view tabs, and `views` is accepted for it. */
 const embeddedParts = ['lenses', 'time', 'terminal', 'inspector'] as const;
 export type EmbeddedPart = (typeof embeddedParts)[number];
 
@@ -25,13 +25,13 @@ function viewIn(search: string): ViewId | undefined {
   return viewNamed(parameterIn(search, 'view')) ?? viewNamed(parameterIn(search, 'lens'));
 }
 
-/** Returns the view of a link that was just followed, which wins over the autosaved view. After a reload the saved one wins. */
+/** Returns the view of a link that was just followed. It overrides the autosaved view, except after a reload. */
 export function linkedView(): ViewId | undefined {
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   return navigation?.type === 'navigate' ? viewIn(location.search) : undefined;
 }
 
-/** Called once. A session in the URL brings its own view. */
+/** Applies the parameters once, at startup. A session in the URL brings its own view. */
 export function applyRequestedView(search: string): void {
   const wanted = new URLSearchParams(search);
   const view = viewIn(search);

@@ -1,4 +1,4 @@
-/** Begins and ends a rush hour. Each is one action for Undo. */
+/** Begins and ends a rush hour, in which the simulated clients overload one service. Each is one Undo step. */
 import { t } from '@lingui/core/macro';
 import { ambientOrder } from '../../protocol/network-call.ts';
 import type { RushHour } from '../../protocol/rush-hour.ts';
@@ -12,7 +12,7 @@ import { perform, refuse, shownTerminal } from './effects.ts';
 import { ambientLoad, chooseRate } from './quick-actions.ts';
 import { COST_LABEL, type RushPlan } from './rush-plan.ts';
 
-/** Resolves to the routes for `rushTargets`. The worker is asked only if there may be any. */
+/** Fetches the routes through reverse proxies, for `rushTargets`. It asks the worker only if there may be any. */
 export async function findProxiedRoutes(): Promise<ProxiedRoute[]> {
   const { snapshot } = useCluster.getState();
   if (!snapshot || !mayHaveProxy(snapshot) || hasVisitors(snapshot.visitors)) return [];
@@ -40,7 +40,7 @@ export async function beginRushHour({ service, costMs, perSecond, calmRate, rout
   else if (ambientLoad(now.snapshot)?.id === id) await chooseRate(calmRate, true);
 }
 
-/** The cost stays, so the tasks still have to work off their queues. */
+/** Restores the earlier rate. The CPU cost per request stays, so the tasks still have to work off their queues. */
 export async function endRushHour({ service, calmRate }: RushHour): Promise<void> {
   await chooseRate(calmRate);
   const labels = useCluster.getState().snapshot?.services.find(({ name }) => name === service)?.labels;

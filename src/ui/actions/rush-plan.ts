@@ -1,6 +1,6 @@
 /**
- * Chooses a cost and a rate at which a service gets a little more than it can answer: about one task's worth. Its queues
- * then grow visibly, and a few more replicas work them off. Calls from other services are not counted.
+ * Plans a rush hour: chooses a CPU cost per request and a request rate that overload a service by about one task's
+ * capacity. Its queues then grow visibly, and a few more replicas clear them. Calls from other services are ignored.
  */
 import { workingQuorum } from '../../diagnosis/facts/working-quorum.ts';
 import { DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
@@ -11,13 +11,13 @@ import type { ProxiedRoute, WebRoute } from '../../protocol/web-route.ts';
 import { webPortsOf } from '../../stacks/clients/service-roles.ts';
 
 export const COST_LABEL = 'swarmscope.cpu';
-/** The end of the slider. Only a service that cannot be overloaded otherwise gets more. */
+/** The highest rate of the slider. Only a service that cannot be overloaded otherwise gets more. */
 export const USUAL_MAX_RATE = 200;
 const MAX_RATE = 1000;
 const COSTS_MS = [0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000];
-/** The time of one answer. At the ideal one, single requests can be seen to queue. At the longest, a few fit in the timeout. */
+/** Response times. At the ideal one, single requests can be seen to queue. At the longest, a few fit the timeout. */
 const ANSWER_MS = { ideal: 200, longest: 2000 } as const;
-/** The share of the capacity by which it is exceeded. */
+/** The range of the overload, as a share of the service's capacity. */
 const EXCESS = { least: 0.15, most: 0.3 } as const;
 
 export interface RushPlan extends RushHour {
@@ -25,13 +25,13 @@ export interface RushPlan extends RushHour {
   /** The clients' rate, and the part of it that the service gets. They differ only for visitors. */
   perSecond: number;
   arriving: number;
-  /** Null if the service has that cost already. */
+  /** The command that sets the cost. Null if the service has that cost already. */
   command: string | null;
 }
 
 export type RushObstacle = 'no-task' | 'no-leader' | 'too-fast';
 
-/** A service that can be overloaded. Visitors choose their own requests, so for them it has no route. */
+/** A service that can be overloaded. It has no route if the clients are visitors, who choose their own requests. */
 export interface RushTarget {
   service: ServiceView;
   route?: WebRoute;
@@ -49,7 +49,7 @@ export function rushTargets({ services, visitors }: Snapshot, proxied: readonly 
   });
 }
 
-/** Returns 0 for a service without a cost. */
+/** Returns the CPU time that a request to the service takes, or 0 if none is set. */
 export const costMsOf = ({ taskLoads }: Snapshot, { id }: ServiceView): number =>
   (taskLoads?.find(({ service }) => service === id)?.cost ?? 0) / 1000;
 
@@ -108,7 +108,7 @@ function resourcesOf(snapshot: Snapshot, service: ServiceView): { tasks: number;
   return total;
 }
 
-/** Visitors choose by weight among the services that they can call. See `engine/client-targets.ts`. */
+/** Returns the service's share of the visitors' requests, which go by weight. See `engine/client-targets.ts`. */
 function shareOf(snapshot: Snapshot, service: ServiceView): number {
   const inUse = new Set(snapshot.network?.loads.find(({ ambient }) => ambient)?.targets.map(({ port }) => port));
   const weightOf = (one: ServiceView): number => {

@@ -1,4 +1,4 @@
-/** Link sharing: creates a link to the moment that is shown, and opens sessions from the URL, a link or a file. */
+/** Creates a link to the state that is shown, and opens sessions (recorded clusters) from a URL, link or file. */
 
 import { parseJson } from '../../lib/parse-json.ts';
 import type { SharedItem } from '../../protocol/import.ts';
@@ -26,12 +26,12 @@ interface SheetSharing {
 
 let sheets: SheetSharing | undefined;
 
-/** The code of lab sheets is in the layers above. */
+/** Registers the code that shares lab sheets, which is in a layer that this one cannot import. */
 export function setSheetSharing(sharing: SheetSharing): void {
   sheets = sharing;
 }
 
-/** Returns the lab sheet that comes with a session, if there is one. An embedded page has no room for it. */
+/** Returns the lab sheet that comes with a session, if there is one. An embedded page has no space for it. */
 function sheetOf(session: SharedSession): unknown {
   if (embeddedIn(location.search) !== null) return null;
   if ('link' in session) return session.link === sessionInUrl(location.hash) && sheetInUrl(location.hash);
@@ -51,7 +51,7 @@ export function startSharing(): void {
     // A browser does not navigate to the address that it shows, so a cancelled link could not be opened again.
     if (source && 'link' in source) history.replaceState(history.state, '', location.href.replace(/#.*$/s, ''));
     if (marks) importBookmarks(marks);
-    // The branch of a link or file was its author's doing.
+    // The author of a link or file made its branch, so the page does not announce it.
     if (marks && !outcome) useCluster.getState().quietBranch();
     if (outcome) showAutosaveNotice(outcome);
     if (outcome?.is === 'here') importBookmarks(outcome.view.marks ?? []);
@@ -67,24 +67,24 @@ export function startSharing(): void {
   void firstPaint.then(openLinkedAssignment);
 }
 
-/** The report is about earlier saved work, and would be taken for that which has just opened. */
+/** Closes the error about earlier saved work, which would seem to be about the work that has just opened. */
 function closeFailureReport(): void {
   if (useOpening.getState().sessionFailure === '') return;
   setSessionFailure('');
   if (useDialog.getState().dialog === 'share') closeDialog();
 }
 
-/** A file or another link may be the cluster of a lesson, which is of no use without it. */
+/** Returns false for a file or a link other than the URL's: it may hold a lesson's cluster, useless on its own. */
 function standsAlone(source: SessionSource): boolean {
   return 'link' in source ? source.link === sessionInUrl(location.hash) : !('file' in source);
 }
 
-/** An embedded page has no room for lessons. */
+/** Opens the assignment that the URL links to, except in an embedded page, which has no space for lessons. */
 export function openLinkedAssignment(): void {
   if (assignmentInUrl(location) && embeddedIn(location.search) === null) openDialog('assignment-link');
 }
 
-/** Opens a session, with its lab sheet. Returns true if it is shown; otherwise a dialog or a notice explains why not. */
+/** Opens a session, with its lab sheet. Returns true if it is shown; otherwise a dialog or notice says why not. */
 export function openSession(moment: SessionSource): Promise<boolean> {
   if ('kept' in moment || 'copy' in moment) return replaySession(moment);
   const sheet = sheetOf(moment);
@@ -103,7 +103,7 @@ export function openAgain(source: SessionSource): void {
   else void openSession(source);
 }
 
-/** The moment that is shown, as a link and as a file. */
+/** The state that is shown, as a link and as a file. */
 export interface Shared {
   address: string;
   file: string;
@@ -113,7 +113,7 @@ export interface Shared {
   contents?: SharedItem[];
 }
 
-/** The private values of an import are replaced with placeholders, unless they are asked for. */
+/** Exports the state that is shown. Placeholders replace an import's private values, unless they are asked for. */
 export async function shareMoment(options?: { privateValues?: boolean }): Promise<Shared> {
   const { view } = useCluster.getState();
   const privateValues = options?.privateValues === true;

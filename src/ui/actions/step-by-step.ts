@@ -1,4 +1,4 @@
-/** Moves through a story by its beats: from one stop to the next, or one caption at a time. */
+/** Steps through a story (the captioned events that an action causes) by its beats: the points where it can pause. */
 import type { EventId, Micros } from '../../protocol/events.ts';
 import { jointsOf, storyIdOf } from '../../protocol/joint-beats.ts';
 import { firstTriggerOf } from '../../protocol/story.ts';
@@ -9,19 +9,19 @@ import { noteStepByDecision, noteStepByStep, useStories } from '../state/stories
 import { call, send } from '../state/worker-client.ts';
 import { lookAt, setPlaying } from './time-control.ts';
 
-/** Sets the mode for a lesson, a presentation or an export. Time that stands still stays so. */
+/** Sets step-by-step mode for a lesson, a presentation or an export. Paused playback stays paused. */
 export function setStepByStep(stepByStep: boolean): void {
   noteStepByStep(stepByStep);
   send({ type: 'time', stepByStep });
 }
 
-/** Pauses only at a story's decisions. Switching that off at one of its pauses plays on, because its button disappears. */
+/** Sets pausing at decisions only. Switching it off at such a pause resumes playback, as its button disappears. */
 export function setStepByDecision(stepByDecision: boolean): void {
   noteStepByDecision(stepByDecision);
   send({ type: 'time', stepByDecision, endsStepPause: !stepByDecision && !useStories.getState().stepByStep });
 }
 
-/** Switches the mode for the user. Switching it off at one of its own pauses plays on, because Next disappears. */
+/** Toggles step-by-step mode. Switching it off at one of its pauses resumes playback, because Next disappears. */
 export function toggleStepByStep(): void {
   const wasOn = useStories.getState().stepByStep;
   setStepByStep(!wasOn);
@@ -34,7 +34,7 @@ export async function stepBeat(direction: 'previous' | 'next'): Promise<void> {
   await afterSetup(() => call({ call: 'step-beat', direction, ...(direction === 'previous' && { bound }) }));
 }
 
-/** Plays on. In step-by-step mode, the worker pauses again at the next caption. */
+/** Resumes playback. In step-by-step mode, the worker pauses again at the next caption. */
 export function playNextCaption(): void {
   if (!useCluster.getState().time.playing) setPlaying(true);
 }
@@ -47,7 +47,7 @@ export function showPreviousCaption(earliest: Micros = 0): boolean {
   const beats = beatsShown(state);
   const idOf = (trigger: EventId): EventId => storyIdOf(trigger, jointsOf(beats));
   const starts = beats
-    // Playing does not pause at a caption that has no pace of its own.
+    // Playback does not pause at a caption without a duration.
     .filter(
       (beat) => beat.at <= now && beat.story && idOf(beat.story.trigger) === idOf(story.trigger) && beat.story.span > 0,
     )

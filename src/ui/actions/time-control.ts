@@ -7,7 +7,6 @@ import { readSetting, writeSetting } from '../state/settings.ts';
 import { afterSetup } from '../state/setup-hold.ts';
 import { call, hasOwnWorker, requestPlayback, send } from '../state/worker-client.ts';
 
-/** Slowest and fastest rate of virtual time. */
 const minSpeed = 0.001;
 const maxSpeed = 1000;
 
@@ -15,7 +14,7 @@ export function setPlaying(playing: boolean): void {
   requestPlayback({ playing });
 }
 
-/** Holds time without changing whether it is meant to play. A served cluster has other viewers, so it goes on. */
+/** Suspends time while the page is hidden, keeping `playing`. A served cluster has other viewers, and runs on. */
 export function setHidden(hidden: boolean): void {
   if (hasOwnWorker()) send({ type: 'time', hidden });
 }
@@ -37,7 +36,6 @@ export function setAutoSpeed(on: boolean): void {
   requestPlayback({ pace });
 }
 
-/** Restores the automatic speed changes that the user turned off earlier. */
 export function startPace(): void {
   const off = (readSetting(paceSetting) ?? '').split(' ');
   if (off[0] === '') return;
@@ -47,14 +45,13 @@ export function startPace(): void {
   });
 }
 
-/** Pauses and steps to the next event. */
 export async function stepToNextEvent(): Promise<TraceEvent | null> {
   if (wantedTime(useCluster.getState()).playing) setPlaying(false);
   const { event } = await afterSetup(() => call({ call: 'step' }));
   return event;
 }
 
-/** Shows another moment, paused. Acting there starts a branch. */
+/** Shows another time, paused. Acting there starts a branch of the history. */
 export async function lookAt(target: LookTarget): Promise<Micros> {
   const { at } = await afterSetup(() => call({ call: 'look', target }));
   return at;
@@ -80,7 +77,7 @@ export async function scrubTo(at: Micros): Promise<void> {
   }
 }
 
-/** Shows the newest moment of another branch. */
+/** Shows the end of another branch. */
 export async function showBranch(id: number): Promise<void> {
   await call({ call: 'branch', id });
 }
@@ -96,12 +93,10 @@ const stops = [-3, -2, -1, 0, 1, 2]
   .flatMap((power) => [1, 2, 5].map((digit) => Number((digit * 10 ** power).toPrecision(1))))
   .concat(maxSpeed);
 
-/** Changes to the next faster or slower speed. */
 export function changeSpeed(direction: 1 | -1): void {
   setSpeed(neighbourSpeed(wantedTime(useCluster.getState()).speed, direction));
 }
 
-/** Returns the next faster or slower step from `speed`. */
 export function neighbourSpeed(speed: number, direction: 1 | -1): number {
   const tolerance = speed * 1e-6;
   return direction > 0

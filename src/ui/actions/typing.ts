@@ -1,4 +1,4 @@
-/** Sends keys that are pressed outside any text field to the terminal, so that a command never acts as a row of shortcuts. */
+/** Sends keys that are pressed outside any text field to the terminal, so that a command never fires shortcuts. */
 
 import { t } from '@lingui/core/macro';
 import { awaitsOverlay } from '../components/early-keys.ts';
@@ -19,7 +19,7 @@ export const TEXT_FIELDS =
 const KEEPS_KEYS = `:is(${TEXT_FIELDS}):not(dialog [readonly]), [data-editor]`;
 /** Buttons that change the cluster. A click leaves the focus on them, and a key must not press them again. */
 const CHANGING_BUTTONS = '[data-control="faults"], [data-control="scale"]';
-/** These continue a command, but do not begin one. */
+/** These keys continue a command, but do not begin one. */
 const CONTINUING_KEYS: Readonly<Record<string, string>> = { ' ': ' ', Enter: '\r', Backspace: '\x7f' };
 const EDITING_KEYS: Readonly<Record<string, string>> = {
   ArrowUp: '\x1b[A',
@@ -35,14 +35,14 @@ const INTERRUPT = '\x03';
 /** Marks a paste as a terminal does, so that its lines wait for Enter. */
 const bracketed = (text: string): string => `\x1b[200~${text.replaceAll('\x1b', '')}\x1b[201~`;
 
-/** A command has begun, and the terminal, which may still be loading, has not taken the focus yet. */
+/** True if a command has begun, and the terminal, which may still be loading, has not taken the focus yet. */
 let isHandingOver = false;
-/** The focus is where a click on such a button has left it. */
+/** True while a click has left the focus on one of `CHANGING_BUTTONS`. */
 let hasClickedChange = false;
 
 /**
- * Windows reports AltGr, which types characters such as | and @, as Ctrl+Alt. Firefox on a Mac reports Option as AltGr
- * too, but without Ctrl, and there it is the Alt of the shortcuts.
+ * Returns true if no modifier is held, or only AltGr, which Windows reports as Ctrl+Alt. Firefox on a Mac reports
+ * Option as AltGr too, but without Ctrl, and there it is the Alt of the shortcuts.
  */
 export const isUnmodified = (event: KeyboardEvent): boolean =>
   (event.ctrlKey && event.getModifierState('AltGraph')) || !(event.ctrlKey || event.metaKey || event.altKey);
@@ -94,8 +94,8 @@ export function listenToTyping(signal: AbortSignal): void {
 }
 
 /**
- * Returns true if letters go to a terminal. In front of a class they are shortcuts until the speaker opens the prompt. Most embedded
- * pages have no terminal, and a comparison's frame uses that of the outer page.
+ * Returns true if letters go to a terminal. In a presentation they are shortcuts until the speaker opens the prompt.
+ * Most embedded pages have no terminal, and a comparison's frame uses that of the outer page.
  */
 export function hasTerminal(): boolean {
   const { isShown, isTyping } = useProjectedTerminal.getState();
@@ -103,7 +103,7 @@ export function hasTerminal(): boolean {
   return !isPresenting() && (isComparisonFrame() || document.getElementById('terminal') !== null);
 }
 
-/** Returns true if the key has been put aside, because the place that it is meant for is still loading. */
+/** Buffers the key if its terminal or dialog is still loading. Returns true if it did. */
 function hold(event: KeyboardEvent): boolean {
   if (!mustHoldText() || !isUnmodified(event)) return false;
   const { key, target } = event;
@@ -115,7 +115,7 @@ function hold(event: KeyboardEvent): boolean {
   return true;
 }
 
-/** Keeps a key from the cluster behind a long replay. The browser's own keys and the replay's Cancel button still work. */
+/** Blocks a key while saved work replaces the cluster. The browser's own keys and the Cancel button still work. */
 function refuse(event: KeyboardEvent): void {
   event.stopPropagation();
   const isPress = event.key === 'Enter' || event.key === ' ';
@@ -123,7 +123,7 @@ function refuse(event: KeyboardEvent): void {
   if (!hold(event) && isPress) event.preventDefault();
 }
 
-/** The user may have meant either cluster, so the text is only quoted. At a prompt, the next Enter would run it. */
+/** Quotes text that may have been meant for either cluster. At a prompt, the next Enter would run it. */
 function reportUnrun(text: string): void {
   const keys = [...text].reduce(
     (kept, key) => (key === CONTINUING_KEYS.Backspace ? kept.slice(0, -1) : kept + key),
@@ -150,7 +150,7 @@ function deliverHeld(text: string, outcome: HoldOutcome): void {
     else if (key !== CONTINUING_KEYS.Enter) document.execCommand('insertText', false, key);
 }
 
-/** Returns true if the key was meant for the terminal, the editor or a dialog's text field. */
+/** Sends the key to the terminal, the editor or a dialog's text field. Returns false if it is meant for none. */
 function redirect(event: KeyboardEvent): boolean {
   const { key, ctrlKey, metaKey, shiftKey, altKey } = event;
   // The space bar pauses time, as it does when nothing has the focus.

@@ -1,4 +1,4 @@
-/** Undo and Redo. They apply to the cluster's actions, and in free play also to the replacement of the whole cluster. */
+/** Undo and Redo for the user's actions, and in free play (no lesson or talk) also for replacing the cluster. */
 import { t } from '@lingui/core/macro';
 import type { Undoable, UserAction } from '../../protocol/undo.ts';
 import { hasVisitors } from '../../protocol/visitors.ts';
@@ -21,14 +21,14 @@ export type Reversible = UserAction | Replacement;
 
 const actionsKey = ({ actions }: ClusterState): string => `${actions.changedAt} ${actions.undo?.after}`;
 
-/** Returns null if the cluster that was replaced cannot be opened again. */
+/** Describes a change of cluster for Undo. Returns null if the old cluster cannot be opened again. */
 export function replacementOf(before: ClusterState, now: ClusterState): Replacement | null {
   if (before.entry === null || !isAutosaved()) return null;
   const isRestart = !now.isOpened && JSON.stringify(before.start) === JSON.stringify(now.start);
   return { cluster: before.entry, isRestart, actions: actionsKey(before) };
 }
 
-/** Returns what a press would take back or repeat. The actions before `floor` are a lesson's own, or of its earlier steps. */
+/** Returns what Undo or Redo would apply to. Actions before the event `floor` belong to a lesson or its past steps. */
 export function reversible(
   direction: UndoDirection,
   cluster = useCluster.getState(),
@@ -45,7 +45,7 @@ export function reversible(
 
 let queue: Promise<unknown> = Promise.resolve();
 
-/** Quick presses build on each other, so each waits until the page shows the one before it. */
+/** Undoes or redoes one step. Calls are queued, so that each waits until the page shows the one before it. */
 export function reverse(direction: UndoDirection): Promise<unknown> {
   queue = queue.then(() => reverseNow(direction)).catch((error: Error) => refuse(error.message));
   return queue;
@@ -76,7 +76,7 @@ function swapCluster(direction: UndoDirection, target: Replacement): Promise<voi
   return goTo({ ...record, ...stacks, cluster: target.cluster }, 'replace');
 }
 
-/** A lesson restarts its steps itself, and a served cluster has other users. */
+/** Returns true in free play. A lesson restarts its steps itself, and a served cluster has other users. */
 export const canStartOver = (): boolean => hasOwnWorker() && useActivity.getState().activity.kind === 'free';
 
 /** Starts the scenario again. With `keepsFiles`, the files of the terminals come along. */
