@@ -1,4 +1,4 @@
-/** A failure that screen readers announce at once. Without a message, there is no element. */
+/** Shows an error that screen readers announce at once. Without a message, it renders nothing. */
 import type { JSX } from 'react';
 
 export function Alert({ message, className }: { message?: string | null; className: string }): JSX.Element | null {

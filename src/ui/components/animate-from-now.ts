@@ -1,4 +1,4 @@
-/** Starts an animation that stays at its end. Left to the compositor, its start time would come back in further frames. */
+/** Starts an animation that holds its last frame. It sets the start time, which the compositor would report late. */
 export function animateFromNow(
   element: Element,
   keyframes: Keyframe[] | PropertyIndexedKeyframes,

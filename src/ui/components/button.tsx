@@ -6,8 +6,8 @@ import { shortcutName } from './shortcut.ts';
 import { useTooltip } from './tooltip.tsx';
 
 /**
- * There are three weights. A screen has one `primary`, whatever changes the cluster has a surface (`default`), and the rest
- * is `quiet`. `inviting` and `danger` are tints of the default weight, and `inverse` of the primary.
+ * A screen has one `primary` button. One that changes the cluster is filled (`default`), and the rest are `quiet`.
+ * `inviting` and `danger` are tints of `default`, and `inverse` of `primary`.
  */
 export type ButtonVariant = 'primary' | 'default' | 'quiet' | 'inviting' | 'danger' | 'inverse';
 export type ButtonSize = 'small' | 'medium' | 'large';

@@ -15,7 +15,7 @@ export interface ChosenFile {
 export const chosenIn = (files: Iterable<File>): ChosenFile[] =>
   [...files].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
 
-/** Must be called during the drop event, after which the browser withdraws the items. */
+/** Lists the dropped files. Call it during the drop event, after which the browser withdraws the items. */
 export async function droppedIn({ items, files }: DataTransfer): Promise<ChosenFile[]> {
   const queue = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
   if (!queue.some((entry) => entry.isDirectory)) return chosenIn(files);
@@ -35,6 +35,6 @@ export async function droppedIn({ items, files }: DataTransfer): Promise<ChosenF
   return found;
 }
 
-/** Resolves to null for a broken link, which is then listed as unreadable. */
+/** Resolves to null for a broken symlink, which is then listed as unreadable. */
 const fileOf = (entry: FileSystemFileEntry): Promise<File | null> =>
   new Promise((resolve) => entry.file(resolve, () => resolve(null)));

@@ -13,7 +13,7 @@ export function CommandBlock({ className = '', children, ...rest }: ComponentPro
   );
 }
 
-/** A command that runs when it is pressed. The focus ring lies outside, where it differs from the ground. */
+/** A command that runs when it is pressed. The focus ring lies outside, where it contrasts with the background. */
 export function CommandBlockButton({ className = '', children, ...rest }: ComponentProps<'button'>): JSX.Element {
   return (
     <button

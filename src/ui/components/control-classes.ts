@@ -1,4 +1,4 @@
-/** The class names of controls that are no `Button`. A feature adds only layout to them. */
+/** The Tailwind classes of controls other than `Button`. A feature adds only layout to them. */
 
 /** A field for text, or a select. Its lower edge has the contrast of 3:1 by which it is recognised. */
 export const fieldClass =

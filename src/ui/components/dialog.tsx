@@ -24,7 +24,7 @@ export function Dialog(props: { title: string; onClose?: () => void; children: R
       }}
       className="m-auto max-h-[calc(100dvh-32px)] max-w-[calc(100vw-24px)] overflow-auto rounded-area bg-card p-0 text-t1 shadow-overlay"
     >
-      {/* Presentation mode zooms only the content, because a menu that opens from it is placed in the window's pixels. */}
+      {/* Presentation mode zooms only the content, because its menus are placed in the window's pixels. */}
       <div className={`${width} max-w-full p-6 [zoom:var(--overlay-zoom,1)] phone:p-4`}>
         <div className="mb-3 flex items-start justify-between gap-4">
           <h2 id={titleId} className="text-title font-bold wrap-anywhere">

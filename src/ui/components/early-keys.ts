@@ -1,4 +1,4 @@
-/** Keeps the keys that are pressed while an overlay's code is still loading, and replays them once it has the focus. */
+/** Buffers the keys that are pressed while a menu's or popover's code loads, and replays them once it has the focus. */
 import { useEffect } from 'react';
 
 const pending: string[] = [];

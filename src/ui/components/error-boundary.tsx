@@ -1,4 +1,4 @@
-/** Confines a rendering error to its panel, or else to the page. The simulation keeps running in its worker and is saved. */
+/** Confines a rendering error to its panel, or else to the page. The simulation runs on in its worker and is saved. */
 import { t } from '@lingui/core/macro';
 import { Component, type JSX, type ReactNode } from 'react';
 import { Button } from './button.tsx';

@@ -1,4 +1,4 @@
-/** An invisible anchor for an overlay, at a point or box of the window. It stays when the picture below it changes. */
+/** An invisible anchor for a menu or tooltip, at a point or box of the window. It stays when the view changes. */
 import { type JSX, type ReactNode, useState } from 'react';
 import { createPortal } from 'react-dom';
 

@@ -1,4 +1,4 @@
-/** Recognises the end of an input that comes as a run of events, and has no event for its end. */
+/** Debounces an input that comes as a series of events and has no event for its end, such as key presses or zooming. */
 const REST_MS = { keys: 250, zoom: 140 } as const;
 
 export class InputRest {
@@ -13,7 +13,7 @@ export class InputRest {
     return this.#timer !== undefined;
   }
 
-  /** Notes one event. Only the last of a run has its `onRest` called. */
+  /** Notes one event. Only the last of a series has its `onEnd` called. */
   moved(onRest: () => void): void {
     this.cancel();
     this.#timer = setTimeout(() => {

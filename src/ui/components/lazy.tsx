@@ -1,7 +1,4 @@
-/**
- * Lazily loaded parts of the page. A failed download is retried; if it keeps failing, a notice says so and the
- * rest of the page keeps working.
- */
+/** Loads components on demand, with retries. If a download keeps failing, a notice says so and the page works on. */
 import { t } from '@lingui/core/macro';
 import { type ComponentType, lazy, useEffect, useRef, useState } from 'react';
 import { create } from 'zustand';
@@ -66,7 +63,7 @@ export function lazyAfter<Props extends object>(
   };
 }
 
-/** A part has failed to load since the notice of that was last dismissed. */
+/** True if a part has failed to load since the notice was last dismissed. */
 export const useHasMissingPart = create<boolean>()(() => false);
 
 export const reportMissingPart = (): void => useHasMissingPart.setState(true);
@@ -95,7 +92,7 @@ function LoadFailure() {
   );
 }
 
-/** The session is saved automatically, so it continues after the reload. `Button` cannot be used, as it imports this file. */
+/** Reloads the page, which restores the autosave. It cannot use `Button`, which imports this file. */
 export function ReloadButton() {
   return (
     <button type="button" onClick={() => location.reload()} className={`${choice} h-8 w-auto! px-3 font-medium`}>

@@ -1,4 +1,4 @@
-/** Recognises a finger that rests on something. */
+/** Detects a long press on a touch screen. */
 const LONG_PRESS_MS = 500;
 
 export class LongPress {
@@ -9,6 +9,6 @@ export class LongPress {
     this.#timer = setTimeout(onLong, LONG_PRESS_MS);
   }
 
-  /** The finger has moved or left. */
+  /** Cancels the press. Call it when the finger moves or lifts. */
   readonly end = (): void => clearTimeout(this.#timer);
 }

@@ -1,4 +1,4 @@
-/** The look of a notice that needs no immediate answer. `app/app.tsx` stacks them in a corner of the window. */
+/** The classes of a notice that needs no immediate answer. `app/app.tsx` stacks them in a corner of the window. */
 import { floatingCard } from './surfaces.ts';
 
 export const noticeCard: string = `${floatingCard} pointer-events-auto flex gap-x-3 gap-y-1 py-1.5 pr-1 pl-4`;

@@ -22,7 +22,7 @@ import { floatingCard } from './surfaces.ts';
 
 const surface = `${floatingCard} max-w-[calc(100vw-24px)] overflow-auto text-t1 outline-none`;
 
-/** Presentation mode sets the variable. Only the content is zoomed, because React Aria places the box in the window's pixels. */
+/** Presentation mode zooms only the content, because React Aria places the box in the window's pixels. */
 const ZOOMED = '[zoom:var(--overlay-zoom,1)]';
 
 /** Everything outside a modal `<dialog>` is inert, so an overlay that opens from one is rendered inside it. */

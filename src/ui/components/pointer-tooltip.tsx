@@ -1,13 +1,13 @@
 /**
- * One tooltip for all marks of a drawing. Lines are too thin to enter, and travelling marks are drawn outside React, so
- * it asks what is near the pointer once that rests. A tap and the keyboard's focus show it too.
+ * One tooltip for all elements of a view. Lines are too thin to hover, and moving dots are drawn outside React, so it
+ * asks `find` what is near the pointer once that rests. A tap and the keyboard's focus show it too.
  */
 import { type JSX, Suspense, useEffect, useId, useState } from 'react';
 import { FixedAnchor, type WindowBox } from './fixed-anchor.tsx';
 import { TooltipOverlay } from './lazy-overlays.ts';
 import { HOVER_DELAY_MS } from './tooltip.tsx';
 
-/** `at` is in the window's pixels, and null for the keyboard's focus. */
+/** Returns the tooltip's text, if any. `at` is in the window's pixels, and null for the keyboard's focus. */
 export type HintFinder = (target: Element, at: DOMPoint | null) => string | undefined;
 
 interface Hint {

@@ -1,4 +1,4 @@
-/** Shows a link as a QR code, black on white in both themes so that it can be scanned. For a projector it fills the screen. */
+/** Shows a link as a QR code, black on white in both themes so that it can be scanned. It can fill the screen. */
 import { t } from '@lingui/core/macro';
 import { Maximize } from 'lucide-react';
 import { type JSX, useMemo, useRef } from 'react';

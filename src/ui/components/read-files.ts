@@ -60,11 +60,11 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
 
 const isEssential = (path: string): boolean => /(^|\/)\.(env|gitignore)$/.test(path);
 
-/** Stack files and variables come first, then the files nearest to the top, and libraries last, so that a limit cuts off the least needed. */
+/** Orders files so that a limit cuts off the least needed: stack and env files first, then by depth, vendored last. */
 const rankOf = (path: string): number =>
   (/(^|\/)vendor\//.test(path) ? 2000 : /\.(ya?ml|env)$/i.test(path) ? 0 : 1000) + path.split('/').length;
 
-/** Without `.env` a stack would run with other values, and without `.gitignore` keep private files, so the import fails. */
+/** Rejects on failure: without `.env` a stack would run with other values, without `.gitignore` keep private files. */
 async function readEssential(path: string, file: Blob | null): Promise<string> {
   if (file && file.size > MAX_FILE_BYTES) throw new Error(t`${path} is larger than 500 kB.`);
   const bytes = await bytesOf(file);

@@ -1,4 +1,4 @@
-/** The icon of each severity of a finding, so that colour is not the only difference. */
+/** The icon for each severity of a diagnosed finding, so that colour is not the only difference. */
 import { Hourglass, Info, type LucideIcon, TriangleAlert } from 'lucide-react';
 import type { Severity } from '../../protocol/finding.ts';
 

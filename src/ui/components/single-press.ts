@@ -1,7 +1,4 @@
-/**
- * Props that make an element, and the buttons in it, ignore the rest of a double click and a held Enter. Those would press a
- * button twice, or press the one that has taken its place.
- */
+/** Props that ignore the rest of a double click and a held Enter, which would press a button twice or its successor. */
 import type { DOMAttributes } from 'react';
 
 export const singlePress: Pick<DOMAttributes<Element>, 'onClickCapture' | 'onKeyDownCapture'> = {

@@ -1,4 +1,4 @@
-/** A slider with fixed stops, and its value as text. It takes effect when it is released, or when the keys that move it rest. */
+/** A slider with fixed stops, and its value as text. It takes effect on release, or after the last key press. */
 import { type JSX, useEffect, useRef, useState } from 'react';
 import { InputRest } from './input-rest.ts';
 

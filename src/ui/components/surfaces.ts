@@ -1,9 +1,9 @@
-/** The class names of the page's surfaces. A feature adds only layout to them. */
+/** The Tailwind classes of cards, notes and other surfaces. A feature adds only layout to them. */
 
-/** A panel that rests on the stage. */
+/** A panel that lies flat on the page. */
 export const card = 'rounded-card bg-card shadow-card';
 
-/** A panel that floats over the stage. */
+/** A panel that floats over the view. */
 export const floatingCard = 'rounded-card bg-card shadow-overlay';
 
 /** An area within a card, such as code or a group of fields. */

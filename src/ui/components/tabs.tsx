@@ -33,10 +33,11 @@ export function TabList<Id extends string>(props: {
     const next = { ArrowRight: index + 1, ArrowLeft: index - 1, Home: 0, End: tabs.length - 1 }[event.key];
     if (next === undefined) return;
     event.preventDefault();
-    const tab = tabs[(next + tabs.length) % tabs.length];
+    const wrapped = (next + tabs.length) % tabs.length;
+    const tab = tabs[wrapped];
     if (!tab) return;
     onChange(tab.id);
-    event.currentTarget.querySelectorAll<HTMLElement>('[role=tab]')[(next + tabs.length) % tabs.length]?.focus();
+    event.currentTarget.querySelectorAll<HTMLElement>('[role=tab]')[wrapped]?.focus();
   };
   return (
     <div

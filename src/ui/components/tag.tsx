@@ -1,4 +1,4 @@
-/** A word or two on a tinted ground: a state, a count or a kind. It is not a control. */
+/** A word or two on a tinted background: a state, a count or a kind. It is not a control. */
 import type { ComponentProps, JSX } from 'react';
 
 const TONES = {

@@ -1,4 +1,4 @@
-/** A hint that appears on hover or keyboard focus, and goes on Escape or a press. */
+/** A hint that appears on hover or keyboard focus, and closes on Escape or a press. */
 
 import {
   cloneElement,
@@ -26,8 +26,8 @@ type TriggerProps = Pick<DOMAttributes<Element>, keyof Handlers | 'onClick'> & {
 };
 
 /**
- * Returns the props for the trigger, which also call its `own` handlers, and the tooltip to render beside it. With
- * `opensOnTap`, a click shows it too. A finger cannot hover, so its first tap does nothing else, and its second goes through.
+ * Returns the trigger's props, which also call `triggerHandlers`, and the tooltip to render beside it. With
+ * `opensOnTap`, a click shows it too. A finger cannot hover, so its first tap only shows it, and its second clicks.
  */
 export function useTooltip(
   content: ReactNode,

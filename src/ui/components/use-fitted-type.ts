@@ -1,7 +1,7 @@
-/** Gives a box of fixed size the largest type at which its text fits. The box scrolls as a last resort, so nothing is cut off. */
+/** Gives a box of fixed size the largest font size at which its text fits. As a last resort, the box scrolls. */
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 
-/** The box and its content must have no transition, not even the instant one of reduced motion, or the old size is measured. */
+/** Sets the size. The box and its content must have no transition, even an instant one, or the old size is measured. */
 function fitType(box: HTMLElement, sizes: readonly number[]): void {
   const overflows = (): boolean => box.scrollHeight > box.clientHeight;
   const fitsAt = (size: number): boolean => {
@@ -32,7 +32,7 @@ export function useFittedType(sizes: readonly number[], content: unknown): RefOb
     const rewrites = new MutationObserver(refit);
     rewrites.observe(element, { subtree: true, childList: true });
     document.fonts.addEventListener('loadingdone', refit);
-    // An image takes its room only once it has loaded.
+    // An image takes its space only once it has loaded.
     element.addEventListener('load', refit, true);
     return () => {
       observer.disconnect();
