@@ -1,4 +1,4 @@
-/** The page: chooses one of its four layouts, and shows the dialogs above it. */
+/** The root component: chooses one of the page's four layouts, and shows the dialogs and notices above it. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, Suspense, useEffect, useLayoutEffect } from 'react';
@@ -70,7 +70,7 @@ export function App() {
       clearTimeout(timer);
     };
   }, []);
-  // The layout shrinks to leave room for the overlays that can be in the flow: the bars of a talk, of a student's run and of unsaved work.
+  // The layout shrinks for the bars in the flow: those of a talk, of a student's run and of unsaved work.
   return (
     <div className="flex h-dvh flex-col">
       <Suspense fallback={null}>
@@ -95,7 +95,7 @@ export function App() {
 
 function Overlays() {
   const OpenDialog = useDialog(({ dialog }) => dialog && dialogs[dialog]);
-  // A watched swarm has no simulation that could crash. Its caption reports a lost connection.
+  // A real swarm has no simulation that could crash. Its caption reports a lost connection.
   const isSimulated = useCapability('virtualTime');
   const crash = useCluster((state) => (isSimulated ? state.crash : null));
   const hasMenu = useCluster((state) => state.menu !== null);

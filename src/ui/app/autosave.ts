@@ -1,6 +1,6 @@
 /**
- * Autosave: asks the worker to save this tab's cluster, and sends it the view, the bookmarks and the activity to save with
- * it. `what-opens.ts` decides at startup what to restore.
+ * Asks the worker to autosave this tab's cluster, and sends it the view, the bookmarks and the activity to save with
+ * it. In the worker's messages, "keep" means save. `what-opens.ts` decides at startup what to restore.
  */
 
 import type { SavedView } from '../../protocol/autosave.ts';
@@ -21,7 +21,7 @@ let written = { id: '', actedAt: 0 };
 let lastSent = '';
 let remembered = '';
 
-/** Called once, before the page connects to the worker. Saving begins with the first cluster, so that no input comes before it. */
+/** Call it once, before connecting to the worker. Saving begins with the first cluster, ahead of any input. */
 export async function startAutosave(link: WorkerConnection): Promise<void> {
   if (link instanceof Worker) endWhenCached(link);
   reportAuthorship();
@@ -45,7 +45,7 @@ export async function startAutosave(link: WorkerConnection): Promise<void> {
 }
 
 /**
- * WebKit's back-forward cache freezes a worker even in the middle of a transaction, which then blocks the storage for all
+ * WebKit's back-forward cache freezes a worker even in the middle of a transaction, which blocks the storage for all
  * other pages. So the worker ends, and Back restores the autosave, unless that would lose work.
  */
 function endWhenCached(worker: Worker): void {
@@ -56,7 +56,7 @@ function endWhenCached(worker: Worker): void {
   });
 }
 
-/** Only the activity whose cluster is shown may say what is saved with it. */
+/** Sends the view to save, if it has changed. Only the activity whose cluster is shown may do that. */
 function update(): void {
   const { phase, cluster, activity } = useActivity.getState();
   if (phase !== 'ready' || cluster === null || cluster !== useCluster.getState().entry) return;
@@ -67,7 +67,7 @@ function update(): void {
   if (cluster === written.id) remember(activity.kind);
 }
 
-/** A talk returns only through its own entry of the browser's history, so its cluster is saved as one of free play. */
+/** Returns what is saved with the cluster. A talk is saved as free play: only the browser's history restores it. */
 function currentView(): SavedView {
   const state = useActivity.getState();
   const { student } = useClusterOwner.getState();
@@ -76,7 +76,7 @@ function currentView(): SavedView {
   return { title, lens: useCluster.getState().view, marks: exportBookmarks(), student, record, ...state.details };
 }
 
-/** Stores the cluster's id, so that a new tab finds it. One that was only looked at takes no other's place. */
+/** Stores the cluster's id, so that a new tab finds it. One that the user has not changed replaces no other id. */
 function remember(kind: string): void {
   const { id, actedAt } = written;
   if (remembered === `${id} ${actedAt} ${kind}`) return;

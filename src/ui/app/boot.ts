@@ -19,8 +19,8 @@ import type { WorkerConnection } from '../state/worker-client.ts';
 interface Booted {
   link: WorkerConnection;
   /**
-   * `recorded`: the default scenario, which the page can draw without the engine. `linked`: a lesson, sheet, talk or comparison
-   * brings its own. Any other has been `requested` already.
+   * `recorded`: the default scenario, which the page can draw without the engine. `linked`: a lesson, sheet, talk or
+   * comparison loads its own. `requested`: the worker has been asked for the cluster already.
    */
   cluster: 'recorded' | 'linked' | 'requested';
   /** Starts the recorded cluster, or the fallback for a linked one. */

@@ -1,4 +1,4 @@
-/** The page inside a comparison's frame: the second cluster's view and inspector. Time, view and theme follow the outer page. */
+/** The iframe that shows the right cluster of a side-by-side comparison. Time, view and theme follow the outer page. */
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect, useMemo } from 'react';
 import { listenToKeys } from '../actions/keyboard.ts';

@@ -1,9 +1,9 @@
-/** Takes the Overview's words out of the way of the panels that open over it, so that no panel's edge cuts a word in two. */
+/** Marks the Overview's text that lies under a floating panel, so that no panel's edge cuts a word in two. */
 import { type RefObject, useEffect } from 'react';
 import { type Box, overlaps } from '../state/geometry.ts';
 
 const PANELS = '[data-floating-panel], [data-dock=raised]';
-/** The picture changes many times a second, and measuring its words forces a layout. */
+/** The Overview changes many times a second, and measuring its text forces a layout. */
 const PAUSE_MS = 100;
 
 const boxOf = ({ x, y, width, height }: DOMRect): Box => ({ x, y, w: width, h: height });
@@ -25,7 +25,7 @@ function coveredIn(picture: Element): Set<Element> {
 }
 
 /**
- * Gives those elements the attribute `data-covered` while `hasPanel`. `area` contains the stage and the floating panel, and its style
+ * Sets `data-covered` on covered text while `hasPanel`. `area` contains the view and the floating panel, and its style
  * changes with the dock's height.
  */
 export function useCoveredText(area: RefObject<HTMLElement | null>, hasPanel: boolean): void {

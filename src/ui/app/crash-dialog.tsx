@@ -14,7 +14,7 @@ import { timeText } from '../narration/time-text.ts';
 import { type Crash, useCluster } from '../state/cluster-store.ts';
 
 export default function CrashDialog({ crash }: { crash: Crash }) {
-  // A recorded picture has no engine behind it that could restart.
+  // The snapshot that is recorded in the HTML has no engine behind it that could restart.
   const start = useCluster((state) => (state.isRecorded ? null : state.start));
   const [reason, setReason] = useState('');
   const download = async (): Promise<void> => {

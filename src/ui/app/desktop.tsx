@@ -1,4 +1,4 @@
-/** The layout for a wide window. The stage keeps its size: the dock and the panels open over it. */
+/** The layout for a wide window. The view keeps its size: the dock (time bar and terminal) and panels cover it. */
 
 import { t } from '@lingui/core/macro';
 import { type CSSProperties, Suspense, useRef } from 'react';
@@ -24,7 +24,7 @@ import { ComparePanel, LessonPanel, SheetPanel } from './lazy-parts.ts';
 import { TopBar } from './top-bar/top-bar.tsx';
 import { ViewOrComparison } from './view-area.tsx';
 
-/** In less than its least height, the picture scrolls instead of shrinking further. */
+/** Below its minimum height, the view scrolls instead of shrinking further. */
 const heights = { '--page': `${SCROLLING_PAGE}px`, '--least-picture': `${LEAST_PICTURE}px` } as CSSProperties;
 
 export function Desktop() {

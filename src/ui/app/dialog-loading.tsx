@@ -4,7 +4,7 @@ import { type JSX, useEffect, useState } from 'react';
 import { LoadingBar } from '../components/progress-bar.tsx';
 import { floatingCard } from '../components/surfaces.ts';
 
-/** A shorter wait shows nothing, because the sign would only flash. */
+/** A shorter wait shows nothing, because the indicator would only flash. */
 const QUIET_MS = 500;
 
 export function DialogLoading(): JSX.Element | null {

@@ -1,4 +1,4 @@
-/** The time bar and the terminal below it. They take a constant room from the page, and rise over the stage from there. */
+/** The dock: the time bar and the terminal below it. It takes a constant space, and rises over the view from there. */
 
 import { t } from '@lingui/core/macro';
 import { ChevronsDown, ChevronsUp } from 'lucide-react';

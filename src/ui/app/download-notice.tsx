@@ -1,4 +1,4 @@
-/** The notice that code has not arrived. It is part of the first download, since the next one may fail too. */
+/** Reports code that could not be downloaded. It is in the first bundle, since a later download may fail too. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { CloseButton } from '../components/button.tsx';
@@ -20,7 +20,7 @@ export function DownloadNotice(): JSX.Element | null {
         <ReloadButton />
       </div>
       {!isWaiting && (
-        // A tooltip is a part that may be missing.
+        // The tooltip is off, because its code may be missing too.
         <CloseButton aria-label={t`Dismiss`} tooltip="" onClick={dismissMissingPart} />
       )}
     </div>

@@ -1,6 +1,6 @@
 /**
- * The build inlines this script. It downloads the code that the address will need, in stages, so that the most urgent
- * has the line to itself and runs while the next arrives. These are only hints: the page and the worker still import
+ * The build inlines this script. It preloads the code that the URL will need in stages, so that the most urgent gets
+ * all the bandwidth and runs while the next arrives. These are only hints: the page and the worker still import
  * whatever they use.
  */
 import { activityInAddress } from '../state/activity/address.ts';

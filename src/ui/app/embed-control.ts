@@ -1,4 +1,4 @@
-/** Fits an embedded page into the page around it: time passes only while it can be seen, and it shares the clicker with a deck. */
+/** Connects an embedded page to its parent: time passes only while it is visible, and a slide deck can step it. */
 import { type Direction, routeClicker } from '../actions/clicker.ts';
 import { setHidden } from '../actions/time-control.ts';
 import { type DeckMessage, onDeckMessage, sendToParent } from './embed-messages.ts';
@@ -7,12 +7,12 @@ import { loadSteps, playStep, rewind } from './embed-steps.ts';
 /** A frame that only touches the edge of the window, as the next slide may, is not visible. */
 const VISIBLE_SHARE = 0.05;
 
-/** Returns a function that stops it. */
+/** Starts to watch the visibility and to listen to the deck. Returns a function that stops both. */
 export function startEmbedControl(): () => void {
   const listening = new AbortController();
   const { signal } = listening;
   let isInViewport = false;
-  /** Null until a deck has spoken. A deck may keep its other slides in the viewport, and only make them transparent. */
+  /** Null until a deck has sent a message. A deck may keep its other slides in the viewport, only transparent. */
   let isOnSlide: boolean | null = null;
   const update = (): void => setHidden(document.hidden || !isInViewport || isOnSlide === false);
 
@@ -39,7 +39,7 @@ export function startEmbedControl(): () => void {
     if (message.swarmscope === 'rewind') return rewind();
     if (isOnSlide === null) {
       routeClicker({ handle: stepOrPass, takesArrows: true });
-      // The deck may have started too late for the first one.
+      // The deck may have started too late for the first `ready`.
       sendToParent({ swarmscope: 'ready' });
     }
     isOnSlide = message.swarmscope === 'show';

@@ -1,19 +1,19 @@
-/** The messages between an embedded page and the deck around it. They are public: `docs/scripting.md` lists them. */
+/** The messages between an embedded page and the slide deck around it. They are public: see `docs/scripting.md`. */
 import type { Direction } from '../actions/clicker.ts';
 
 export type DeckMessage = { swarmscope: 'show' | 'hide' | 'rewind' } | { swarmscope: 'step'; direction: Direction };
 
 export type EmbedMessage = { swarmscope: 'ready' } | { swarmscope: 'stepped' | 'pass'; direction: Direction };
 
-/** Returns null for anything else, because a page may send its frames messages that are meant for others. */
-export function readDeckMessage(data: unknown): DeckMessage | null {
+/** Parses a deck's message. Returns null for any other, because a page may post unrelated ones to its frames. */
+function readDeckMessage(data: unknown): DeckMessage | null {
   if (typeof data !== 'object' || data === null) return null;
   const { swarmscope, direction } = data as Record<string, unknown>;
   if (swarmscope === 'show' || swarmscope === 'hide' || swarmscope === 'rewind') return { swarmscope };
   return swarmscope === 'step' && (direction === 'next' || direction === 'back') ? { swarmscope, direction } : null;
 }
 
-/** The messages carry nothing about the cluster or the user, so any parent may have them. */
+/** Posts to a parent of any origin, because the messages carry nothing about the cluster or the user. */
 export function sendToParent(message: EmbedMessage): void {
   if (window.parent !== window) window.parent.postMessage(message, '*');
 }

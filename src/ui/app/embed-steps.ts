@@ -1,4 +1,4 @@
-/** The steps of an embedded page: those of its scene or talk, or else the captions of a story in step-by-step mode. */
+/** Steps an embedded page for a slide deck: through its talk, or else through the captions in step-by-step mode. */
 
 import { retrying } from '../../lib/retry.ts';
 import { click, type Direction } from '../actions/clicker.ts';
@@ -7,7 +7,7 @@ import { useCluster } from '../state/cluster-store.ts';
 
 let presenter: typeof import('../features/presenting/presenter-state.ts') | null = null;
 
-/** Only a page that presents needs the presenter's code. */
+/** Loads the presenter's code if the page shows a talk. */
 export function loadSteps(): void {
   if (!isPresenting()) return;
   retrying(() => import('../features/presenting/presenter-state.ts')).then(
@@ -19,7 +19,7 @@ export function loadSteps(): void {
   );
 }
 
-/** Returns `pass` if there is no step left in this direction. */
+/** Plays one step. Returns `pass` if none is left in this direction, so that the deck moves on. */
 export function playStep(direction: Direction): 'stepped' | 'pass' | 'loading' {
   if (useCluster.getState().crash) return 'pass';
   if (isPresenting()) {
@@ -29,7 +29,7 @@ export function playStep(direction: Direction): 'stepped' | 'pass' | 'loading' {
   return click(direction) ? 'stepped' : 'pass';
 }
 
-/** Returns a scene that is over to its start. One that was left halfway stays there, so that the speaker can go on. */
+/** Restarts a talk that has ended. One that was left halfway stays there, so that the speaker can go on. */
 export function rewind(): void {
   if (!presenter || presenter.hasStep('next') || !presenter.hasStep('back')) return;
   presenter.restartTalk();

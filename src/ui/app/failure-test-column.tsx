@@ -1,4 +1,4 @@
-/** Joins the failure test's panel to the editor and the import, which are other features. */
+/** Connects the failure test's panel to the editor and the import, since features cannot import each other. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import type { FilePlace } from '../../protocol/failure-test.ts';
@@ -12,7 +12,7 @@ import { useFailureTest } from '../state/failure-test.ts';
 import { call } from '../state/worker-client.ts';
 import { applyFix, testEditedFiles, undoFix } from './import-and-test.ts';
 
-/** A remedy belongs in the tested cluster, and not in the branch in which one of its nodes was killed. */
+/** Opens a line in the editor, after leaving the experiment's branch: a fix belongs in the tested cluster. */
 const showPlace = (place: FilePlace): void => void leaveExperiment().then(() => showLine(place));
 
 export default function FailureTestColumn(): JSX.Element {
@@ -42,7 +42,7 @@ function LastFix(): JSX.Element | null {
   );
 }
 
-/** The test runs on the services, so saving a remedy in the file changes nothing by itself. */
+/** Says that files were edited. The test runs on the deployed services, so saving a file changes nothing. */
 function EditedFiles(): JSX.Element | null {
   const [names, setNames] = useState('');
   const isImported = useCluster(({ start }) => start?.imported !== undefined);

@@ -1,4 +1,4 @@
-/** Reads the default scenario's first snapshot, which the build records in the HTML. The development server has none. */
+/** Reads the default scenario's first snapshot, which the build records in the HTML. The dev server has none. */
 import type { FirstWorld } from '../../protocol/first-world.ts';
 
 export const readFirstSnapshot = (): FirstWorld | null =>

@@ -1,4 +1,4 @@
-/** The inspector, the History or the failure test. It floats over the stage, away from its subject, and is as tall as its content. */
+/** The panel of the inspector, the History or the failure test. It floats over the view, away from its subject. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, Suspense, useRef } from 'react';
@@ -16,10 +16,10 @@ import { usePanelPlace } from '../views/panel-place.ts';
 import { SidePanel } from './lazy-parts.ts';
 
 const LEAST_WIDTH = 292;
-/** The failure test's report has tables, and a large window can spare the room. */
+/** The width for the failure test's report, which has tables, and for a large window. */
 const WIDE = 360;
 
-/** It lies in an element that begins with the caption, and whose `--covered` is the height under the raised dock. */
+/** Its parent must begin with the caption, and set `--covered` to the height that the raised dock covers. */
 export function FloatingPanel(): JSX.Element {
   const selection = useCluster((state) => state.selection);
   const isTesting = useFailureTest((state) => state.isOpen);
@@ -48,7 +48,7 @@ export function FloatingPanel(): JSX.Element {
         onChange={resizeInspector}
         className={isLeft ? '-right-1' : 'left-0'}
       />
-      {/* A list of events ignores the size of its rows, which here has to count. In little room, the inspector scrolls as a whole. */}
+      {/* An event list must take its rows' size here. With little space, the inspector scrolls as a whole. */}
       <div className="relative flex min-h-0 flex-col overflow-x-hidden overflow-y-auto rounded-[inherit] *:data-selection:min-h-56 [&_.contain-strict]:contain-content">
         <Suspense fallback={null}>
           <ErrorBoundary resetKey={selection}>
@@ -60,7 +60,7 @@ export function FloatingPanel(): JSX.Element {
   );
 }
 
-/** The failure test is about the nodes that an experiment has taken out, or else about the services with which it found problems. */
+/** Returns what the panel must not cover: the selection, else the failure test's lost nodes or affected services. */
 function subjectsOf({ selection, isInspecting, snapshot, view }: ClusterState, report?: FailureReport): ObjectRef[] {
   if (selection && isInspecting) return [selection];
   if (!report || !snapshot) return [];

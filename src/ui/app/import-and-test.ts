@@ -1,6 +1,6 @@
 /**
- * Imports the running stack again and tests it: with the user's edits, with a fix, or without the last fix.
- * An import also supplies what a remedy newly needs, such as an NFS server, and a deployment would not.
+ * Imports the running stack again and runs the failure test: with the user's edits, with a fix, or without the last
+ * fix. Unlike a deployment, an import also supplies what a fix newly needs, such as an NFS server.
  */
 import { t } from '@lingui/core/macro';
 import type { Problem } from '../../protocol/failure-test.ts';
@@ -49,7 +49,7 @@ export const undoFix = (): Promise<void> =>
     };
   });
 
-/** Saved edits to other files go into the import. Unsaved ones would not, whichever file they are in. */
+/** Rejects if a file differs from its expected text, or if any file has unsaved edits, which the import would lose. */
 async function requireTexts(expected: Record<string, string>, refusal: (name: string) => string): Promise<void> {
   const { files } = await call({ call: 'edited-files' });
   const current = { ...useCluster.getState().start?.files, ...files };

@@ -1,4 +1,4 @@
-/** Offers the browser's language. The English build has no translated sentence, so each language shows only its own name. */
+/** Offers the browser's language. The English build has no translations, so a button shows only a language's name. */
 import { t } from '@lingui/core/macro';
 import { Languages } from 'lucide-react';
 import { type JSX, useState } from 'react';

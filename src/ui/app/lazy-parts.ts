@@ -1,4 +1,4 @@
-/** The lazily loaded parts of the page, which the first paint does not need, and their prefetching. */
+/** Declares the dialogs, views and panels that load after the first paint, and prefetches most of them. */
 import type { ComponentType } from 'react';
 import { retrying } from '../../lib/retry.ts';
 import { lazyWithRetry } from '../components/lazy.tsx';
@@ -69,7 +69,7 @@ export const Slide = lazyWithRetry(() => import('../features/presenting/slide.ts
 export const WatchedRunBar = lazyWithRetry(() => import('../features/homework/grading/watched-run-bar.tsx'));
 export const PlatformLink = lazyWithRetry(() => import('../features/homework/scorm/platform-link.tsx'));
 
-/** From now on the page reports a worker that does not answer. */
+/** Starts to report a worker that does not answer. */
 export const watchWorker = (): Promise<void> =>
   retrying(() => import('./silent-worker.tsx')).then(({ reportSilentWorker }) => reportSilentWorker());
 
@@ -86,7 +86,7 @@ export async function loadRemainingParts({ drops }: { drops: boolean }): Promise
   await Promise.all([loadTerminal, loadOverlays, loadSidePanel, loadMenu].map((load) => retrying<unknown>(load)));
   const rest = [loadBrowserAndEditor, ...loaders];
   await Promise.all(rest.map((load) => retrying<unknown>(load)));
-  // A service worker would outlive the package on the platform's site.
+  // A service worker would outlive a SCORM package on the learning platform's site.
   if (servedSession() === null && !isScormPackage())
     await retrying(() => import('../features/sharing/offline/offline.ts')).then(({ startOffline }) => startOffline());
 }

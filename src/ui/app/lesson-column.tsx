@@ -1,4 +1,4 @@
-/** The lesson player, with the Browser for its addresses. */
+/** Exports the lesson panel, and opens the URLs that a lesson requests in the simulated Browser tab. */
 
 import { useBrowser } from '../features/terminal/browser/browser-state.ts';
 import { useLesson } from '../player/store/lesson-store.ts';

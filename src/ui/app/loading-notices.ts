@@ -1,4 +1,4 @@
-/** The build inlines this script. It words the HTML's loading frame in the page's language, and reports code that does not arrive. */
+/** The build inlines this script. It shows "Loading…" in the page's language, and reports code that fails to load. */
 import { t } from '@lingui/core/macro';
 
 function showNotice(role: 'status' | 'alert', ...content: (string | Node)[]): void {

@@ -1,4 +1,4 @@
-/** Notices the stories that the user starts, as opposed to those of the engine, of a script, or of a replayed past. */
+/** Detects stories (captioned sequences of events) that the user causes, unlike the engine, a script or a replay. */
 import { type EventId, isKind, type Micros, type TraceEvent } from '../../protocol/events.ts';
 import type { StoryView } from '../../protocol/story.ts';
 import { isPast, useCluster } from '../state/cluster-store.ts';

@@ -1,4 +1,4 @@
-/** The layout for a narrow window: the same tabs and buttons, the picture first, and one panel at a time over its bottom. */
+/** The layout for a narrow window: the same tabs and buttons, the view, and one panel at a time over its bottom. */
 
 import { t } from '@lingui/core/macro';
 import { type CSSProperties, Suspense, useEffect } from 'react';
@@ -40,12 +40,13 @@ export function Phone() {
   const isAlone = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
   const sheet = useSheet(terminalOpen);
   const shown = isAlone ? 'lesson' : sheet;
+  const openTerminalHeight = tab === 'browser' ? 'h-[50dvh] scrolling:h-80' : 'h-[40dvh] scrolling:h-60';
   const maxHeight = useDock(phoneDockHeight);
   const hasLesson = useHasLesson();
   const isReading = hasLesson && shown === 'lesson';
   const isUp = useDock((state) => state.sheetUp);
   const guide = useGuideRoom(isUp);
-  // While a lesson's text is open, it has the room of the caption and of a terminal that the step does not need.
+  // An open lesson text takes the space of the caption, and of the terminal unless the step needs that.
   const needsTerminal = useDock((state) => !state.isFolded) || !isReading;
   const needsCaption = useStories((state) => state.stepByStep || state.stepByDecision) || !(hasLesson && isUp);
   const [room, { height: resting }] = useElementSize<HTMLDivElement>('border');
@@ -75,7 +76,7 @@ export function Phone() {
           className="absolute inset-x-0 bottom-0 z-20 flex min-h-full flex-col justify-end scrolling:static"
         >
           <Sheet shown={shown} isReading={isReading} isAlone={isAlone} isAboveTerminal={needsTerminal} />
-          {/* An open question needs the time bar's room for its answers. */}
+          {/* An open question needs the time bar's space for its answers. */}
           <div data-control="cluster" className="flex-none bg-stage">
             <div className="group-has-data-asking/page:hidden">
               <ErrorBoundary>
@@ -84,7 +85,7 @@ export function Phone() {
             </div>
             <div
               hidden={!needsTerminal}
-              className={`overflow-hidden rounded-t-area ${!terminalOpen ? 'h-12' : tab === 'browser' ? 'h-[50dvh] scrolling:h-80' : 'h-[40dvh] scrolling:h-60'}`}
+              className={`overflow-hidden rounded-t-area ${terminalOpen ? openTerminalHeight : 'h-12'}`}
               style={{ maxHeight }}
             >
               <ErrorBoundary>
@@ -98,7 +99,7 @@ export function Phone() {
   );
 }
 
-/** The height that the stage leaves free: for the time bar and the terminal's bar, and for a guide as on a wide window. */
+/** The height below the view: for the time bar, the terminal's bar, and any lesson or comparison. */
 const ROOM = {
   none: 'h-24',
   bar: 'h-[141px]',
@@ -106,7 +107,7 @@ const ROOM = {
   comparison: 'h-[calc(28dvh+6rem)]',
 } as const;
 
-/** The button that collapses a lesson is a phone's divider. */
+/** Returns how much of a lesson or comparison is shown. A phone has a Collapse button instead of a divider. */
 function useGuideRoom(isUp: boolean): keyof typeof ROOM {
   const hasLesson = useHasLessonColumn();
   const isComparing = useComparison((state) => state.active !== null);
@@ -142,7 +143,7 @@ function useSheet(isCovered: boolean): SheetContent | undefined {
 interface SheetProps {
   shown: SheetContent | undefined;
   isReading: boolean;
-  /** The step hides the cluster. */
+  /** True if the lesson's step hides the cluster. */
   isAlone: boolean;
   isAboveTerminal: boolean;
 }
@@ -168,13 +169,14 @@ function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
         {lessonBar}
       </aside>
     );
-  // The terminal's bar takes its room from the text, or the picture would lose its lowest ports.
+  // The terminal's bar takes its space from the text, or the view would lose its lowest ports.
   const share = isAboveTerminal ? 'max-h-[calc(44dvh-3rem)]' : 'max-h-[44dvh]';
+  const panelHeight = isUp ? 'h-[48dvh] scrolling:h-100' : 'h-[28dvh] scrolling:h-60';
   const readingHeight = isAlone ? 'fixed inset-0 top-11 z-10' : `grow ${share} has-data-asking:max-h-[76dvh]`;
   return (
     <aside
       aria-label={shown === 'inspector' ? t`Inspector` : t`Guide`}
-      className={`flex flex-none flex-col rounded-t-area bg-card shadow-card ${isReading ? `${readingHeight} scrolling:static scrolling:max-h-none!` : isUp ? 'h-[48dvh] scrolling:h-100' : 'h-[28dvh] scrolling:h-60'}`}
+      className={`flex flex-none flex-col rounded-t-area bg-card shadow-card ${isReading ? `${readingHeight} scrolling:static scrolling:max-h-none!` : panelHeight}`}
     >
       <button
         type="button"

@@ -1,4 +1,4 @@
-/** Says when code that nothing needs yet can load without delaying the first prompt or the first command. */
+/** Decides when to prefetch code, so that it delays neither the first prompt nor the first command. */
 import { engineRuns } from '../state/cluster-shown.ts';
 import { onTerminalOutput } from '../state/worker-client.ts';
 

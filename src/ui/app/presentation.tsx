@@ -26,11 +26,11 @@ import { SheetPanel, SidePanel } from './lazy-parts.ts';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { ViewArea } from './view-area.tsx';
 
-/** The page is laid out at this size and zoomed to fill the window. At 1920x1080 that doubles it, so no text is below 24 px. */
+/** The page is laid out at this size and zoomed to fill the window. At 1920x1080, no text is then below 24 px. */
 const LAYOUT = { width: 960, height: 540 } as const;
-/** A talk is laid out narrower, so that it is large on a projector of 1024x768 too. Its controls are the speaker's, and stay small. */
+/** A talk is narrower, so that it is large at 1024x768 too. Its controls are for the speaker, and stay small. */
 const TALK_LAYOUT = { width: 716, height: 520 } as const;
-/** A lab sheet stands beside the picture, in a column of 380 px. */
+/** A lab sheet adds a column of 380 px beside the view. */
 const SHEET_LAYOUT = { width: 1120, height: 540 } as const;
 
 export function Presentation() {
@@ -137,7 +137,7 @@ function useOverlayZoom(zoom: number): void {
   }, [zoom]);
 }
 
-/** In front of a class, a story waits for the speaker. A real swarm cannot wait, and a talk has its own stops. */
+/** Lets the clicker step through the captions. A real swarm cannot wait for it, and a talk has its own stops. */
 function useStoriesByClicker(isWanted: boolean): void {
   const canWait = useCapability('virtualTime') && isWanted;
   useEffect(() => {

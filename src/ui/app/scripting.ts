@@ -18,11 +18,11 @@ import { painted } from '../views/canvas/painted.ts';
 import { noteScript } from './unattended.ts';
 
 export interface Swarmscope extends Scripting {
-  /** Lists the session's branches. Acting at an earlier moment starts a new one. */
+  /** Lists the branches of the history. Acting at an earlier time starts a new one. */
   branches(): { id: number; from: { branch: number; at: number } | null; end: number }[];
-  /** Shows the newest moment of a branch. */
+  /** Shows the end of a branch. */
   branch(id: number): Promise<void>;
-  /** Returns the moment that is shown in shareable form. `hash` covers every event so far. */
+  /** Returns the state that is shown in shareable form. `hash` covers every event so far. */
   share(options?: { privateValues?: boolean }): Promise<Shared>;
   /** Loads another cluster: a scenario name, `MACHINESxTASKS`, or a scenario object. */
   load(start: string | Start): Promise<void>;

@@ -1,5 +1,5 @@
 /**
- * A click can rearrange the page under a pointer that has not moved. A second click there is meant for the same control:
+ * A click can rearrange the page under a resting pointer. A second click there is meant for the same control:
  * it follows that control to its new place, or does nothing if the control has gone or now does something else.
  *
  * A destructive button that has come under a resting mouse misses one click however late that is, because the user may
@@ -23,9 +23,9 @@ interface Press {
   name: string | undefined;
   /** How far the elements around the control are scrolled. */
   scrolled: number;
-  /** All controls of that moment. If one of them is under the pointer later, it has moved there or was uncovered. */
+  /** All controls at the time of the press. One that is under the pointer later has moved there or was uncovered. */
   controls: Set<Element | string>;
-  /** A destructive button has missed a later click at this place. */
+  /** A later click on a destructive button at this position has been blocked already. */
   hasSpared?: true;
 }
 
@@ -94,7 +94,7 @@ function pressOf(event: PointerEvent): Press {
 const scrollAround = (element: Element | null): number =>
   element ? element.scrollTop + scrollAround(element.parentElement) : 0;
 
-/** A label outlasts its element, which a new arrangement may render anew. */
+/** Identifies a control by its object or label where possible, because a new layout may replace its element. */
 const keyOf = (control: Element): Element | string => control.getAttribute('data-ref') ?? control.ariaLabel ?? control;
 
 const nameOf = (control: Element | null): string | undefined =>
@@ -108,7 +108,7 @@ const isNear = (a: PointerEvent, b: PointerEvent): boolean =>
 function hasShifted(first: Press, { control }: Press): boolean {
   if (!first.control || (control && keyOf(control) === keyOf(first.control))) return false;
   if (first.control.isConnected && !first.control.matches(':disabled, [aria-disabled="true"]')) return hasLeft(first);
-  // A control that has done its job may hand over to a new one, as Kill does to Start. Only a double click misses that one.
+  // A new control may succeed a used one, as Start succeeds Kill. Only a double click is blocked on that one.
   return control !== null && first.controls.has(keyOf(control));
 }
 
@@ -119,7 +119,7 @@ function isNewHazard(first: Press, { control, name }: Press): boolean {
   return !first.control?.matches('[data-control="faults"]') || first.controls.has(keyOf(control));
 }
 
-/** A control that was rendered anew under the same name is still the same to the user. */
+/** Returns true if the second press is on another control. A new element with the same name counts as the same. */
 const isReplaced = (first: Press, { control, name }: Press): boolean =>
   control !== null && control !== first.control && name !== first.name;
 

@@ -1,4 +1,4 @@
-/** A lab sheet, with the Browser for its links and the lesson editor for its draft. */
+/** Shows a lab sheet (a tutorial with runnable commands), and connects it to the Browser tab and the lesson editor. */
 import type { JSX } from 'react';
 import { retrying } from '../../lib/retry.ts';
 import { setPlaying } from '../actions/time-control.ts';

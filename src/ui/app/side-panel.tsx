@@ -1,4 +1,4 @@
-/** The content of the side panel: the inspector of the selected object, or else the History, or else the failure test. */
+/** Fills the side panel with the selected object's inspector, or else the History, or else the failure test. */
 
 import { t } from '@lingui/core/macro';
 import { CloseButton } from '../components/button.tsx';

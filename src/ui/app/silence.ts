@@ -4,16 +4,15 @@ import type { PingMessage } from '../../protocol/worker-messages.ts';
 export const CHECK_MS = 5000;
 export const UNANSWERED_PINGS = 6;
 
-/** The part of a worker that the watch uses. */
 export interface WatchedWorker {
   postMessage(message: PingMessage): void;
   addEventListener(type: 'message', listener: () => void): void;
 }
 
 /**
- * Calls `report` when the worker falls silent and when it answers again. Any message is a sign of life, so only a quiet worker is pinged.
- * It counts pings instead of elapsed time: a page that was blocked or asleep has not given the worker a chance to answer. A hidden page
- * counts nothing, because browsers may suspend its worker.
+ * Calls `report` when the worker falls silent and when it answers again. Only a quiet worker is pinged. It counts pings
+ * instead of time, because a page that was blocked or asleep gave the worker no chance to answer. A hidden page counts
+ * nothing, because browsers may suspend its worker.
  */
 export function watchSilence(
   worker: WatchedWorker,

@@ -1,4 +1,4 @@
-/** The notice that the worker does not answer. It blocks nothing and closes by itself, because the worker may only be busy. */
+/** Reports a worker that does not answer. The notice blocks nothing and closes itself, as the worker may be busy. */
 import { t } from '@lingui/core/macro';
 import { createRoot } from 'react-dom/client';
 import { Button } from '../components/button.tsx';

@@ -1,4 +1,4 @@
-/** Connects the page's stores to the worker that `boot.ts` has started, and begins the first activity. It renders nothing. */
+/** Connects the page's stores to the worker that `boot.ts` has started, and begins the first activity. */
 
 import { applyRequestedView } from '../actions/requested-view.ts';
 import { startSharing } from '../actions/share-link.ts';
@@ -55,14 +55,15 @@ export function startPage(): void {
   });
   if (!isComparisonFrame()) startFollowingLiveHost();
   if (scenarioFailure) openDialog('starts', scenarioFailure);
-  // The last cluster is restored first, so that it stays if the stack cannot be imported.
-  if (!isComparisonFrame() && /[?&]stack=/.test(location.search)) void firstPaint.then(() => openDialog('open'));
-  if (!isComparisonFrame()) startSharing();
-  if (!isComparisonFrame()) startActivities(booted.first);
-  if (!isComparisonFrame()) applyRequestedView(location.search);
-  // The call fails only if the simulation has crashed, which has its own dialog.
-  if (!isComparisonFrame() && isAutosaved())
-    startAutosave(link).catch((error) => console.debug('Autosave did not start:', error));
+  if (!isComparisonFrame()) {
+    // The last cluster is restored first, so that it stays if the stack cannot be imported.
+    if (/[?&]stack=/.test(location.search)) void firstPaint.then(() => openDialog('open'));
+    startSharing();
+    startActivities(booted.first);
+    applyRequestedView(location.search);
+    // The call fails only if the simulation has crashed, which has its own dialog.
+    if (isAutosaved()) startAutosave(link).catch((error) => console.debug('Autosave did not start:', error));
+  }
   const first = cluster === 'recorded' && readFirstSnapshot();
   if (first) showFirstSnapshot(first);
   if (cluster === 'recorded') loadCluster();

@@ -1,4 +1,4 @@
-/** Pauses a cluster that nobody attends. Reopening replays all of its time, so a night of it would take long. */
+/** Pauses a cluster after a long time without input. Reopening replays all its time, so a night would take long. */
 import { embeddedIn } from '../actions/requested-view.ts';
 import { setPlaying } from '../actions/time-control.ts';
 import { onNewSession, useCluster, wantedTime } from '../state/cluster-store.ts';
@@ -12,12 +12,12 @@ const SIGNS_OF_LIFE = ['pointerdown', 'pointermove', 'keydown', 'wheel'] as cons
 
 let isScripted = false;
 
-/** A script may wait for time to pass, for however long. */
+/** Turns the pause off, because a script may wait for time to pass for however long. */
 export function noteScript(): void {
   isScripted = true;
 }
 
-/** A served or watched cluster has other users, and the bare stage is meant for a wall. */
+/** Starts the idle check, except for a shared or real cluster, or `?embed=stage`, which is meant for a wall. */
 export function pauseWhenUnattended(): void {
   if (!hasOwnWorker() || embeddedIn(location.search)?.length === 0) return;
   // Checks are counted and not timed, so that a laptop that has slept is not paused on waking.

@@ -1,4 +1,4 @@
-/** Stands in for a view or panel that would give away an incident's cause, or that a real swarm cannot fill. */
+/** Replaces a view or panel that would reveal the cause in an incident exercise, or that a real swarm cannot fill. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 

@@ -1,4 +1,4 @@
-/** The current view, with the caption above it. */
+/** Shows the current view (Overview, Application, Raft, Network or Scheduler) below the caption that narrates it. */
 
 import { t } from '@lingui/core/macro';
 import { type ReactNode, Suspense, useEffect, useRef } from 'react';
@@ -28,7 +28,6 @@ const SideBySide = lazyWithRetry(() => import('../features/comparison/side-by-si
 const ViewOverlays = lazyAfter(firstPaint, () => import('../views/canvas/tools/view-overlays.tsx'));
 const GoalFlags = lazyWithRetry(() => import('../views/canvas/goals/goal-flags.tsx'));
 
-/** Shows one cluster, or two side by side during a comparison. */
 export function ViewOrComparison() {
   const isComparing = useComparison((state) => state.active !== null);
   if (!isComparing) return <ViewArea hasTools />;
@@ -44,7 +43,7 @@ export function ViewOrComparison() {
 interface ViewAreaProps {
   /** The view fills a wall display, which has no controls. */
   isWall?: boolean;
-  /** The page has its top bar, and the Overview its Tools. */
+  /** The layout has a top bar, and the Overview has its Tools menu. */
   hasTools?: boolean;
 }
 
@@ -66,7 +65,7 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
   const isStale = useCluster((state) => Boolean(state.snapshot?.stale));
   const hasFlags = useGoalFlags((state) => state.flags.length > 0);
   const view = useCluster((state) => state.view);
-  // A scene says itself what it does to the links, and its picture needs the room.
+  // A talk's scene describes the cut links itself, and needs the space.
   const hasCuts = useHasUndrawnCuts() && !hasScene;
   const isListOpen = useIsListOpen();
   const content = useRef<HTMLDivElement>(null);
@@ -92,7 +91,7 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
     view === 'cluster' ? 'sessions' : view === 'raft' ? 'raft' : view === 'orchestration' ? 'decisions' : 'none',
   );
   useEffect(() => send({ type: 'time', shownMessages }), [shownMessages]);
-  // Without the top bar's More menu, the count is the only way to the list.
+  // Without the top bar's More menu, the problem count is the only way to open the problem list.
   const count = (isWanted: boolean): ReactNode => (
     <ProblemCount hasControls={!isWall} isWanted={isWanted || !hasTools} />
   );
@@ -157,7 +156,7 @@ function CurrentView() {
   const view = useCluster((state) => state.view);
   const hasInternals = useCapability('internals');
   const hasTraffic = useCapability('traffic');
-  // During an incident, only the Overview is shown, and only if a manager reports something.
+  // In an incident exercise, only the Overview is shown, and only if a manager reports something.
   const isWithheld = useCluster(
     ({ withheld, snapshot }) => withheld !== null && (view !== 'cluster' || !snapshot?.nodes.length),
   );

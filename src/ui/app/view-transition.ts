@@ -1,6 +1,6 @@
 /**
- * The transition between views: each node and task moves from its old place, shape and colour to the new ones, and whatever only one
- * view has fades. An interrupted transition continues from where it is. With reduced motion there is none.
+ * Animates the switch between views on a canvas: each node and task moves to its new position, shape and colour, and
+ * the rest fades. An interrupted transition continues from where it is. With reduced motion there is none.
  */
 import { interpolateRgb } from 'd3-interpolate';
 import type { ObjectRef } from '../../protocol/events.ts';
@@ -13,7 +13,7 @@ const SWITCH_MS = 400;
 /** How long to wait for a view whose code is loading, and for a loaded one to show a node or task. */
 const PATIENCE_MS = 1200;
 const LAYOUT_MS = 100;
-/** The new view itself fades in from this share of the time on. */
+/** The new view itself fades in from this progress on. Progress runs from 0 to 1. */
 const REVEAL = 0.7;
 
 type Shapes = ReadonlyMap<ObjectRef, ObjectShape>;
@@ -41,15 +41,15 @@ interface Switch {
 export class ViewTransition {
   readonly #canvas: HTMLCanvasElement;
   readonly #content: HTMLElement;
-  #now: Switch | null = null;
-  #request = 0;
-  readonly #stop: () => void;
-  readonly #still = matchMedia('(prefers-reduced-motion: reduce)');
+  #current: Switch | null = null;
+  #frameId = 0;
+  readonly #unsubscribe: () => void;
+  readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
   constructor(canvas: HTMLCanvasElement, content: HTMLElement) {
     this.#canvas = canvas;
     this.#content = content;
-    this.#stop = useCluster.subscribe((state, before) => {
+    this.#unsubscribe = useCluster.subscribe((state, before) => {
       if (state.view !== before.view) this.#begin(before.view, state.view);
       else if (state.sessionNumber !== before.sessionNumber) this.finish();
     });
@@ -58,48 +58,50 @@ export class ViewTransition {
 
   dispose(): void {
     this.finish();
-    this.#stop();
+    this.#unsubscribe();
     transitions.delete(this);
   }
 
   /** Shows the new view at once. */
   finish(): void {
-    cancelAnimationFrame(this.#request);
-    this.#now = null;
+    cancelAnimationFrame(this.#frameId);
+    this.#current = null;
     this.#content.style.opacity = '';
     this.#canvas.width = 0;
   }
 
   #begin(from: ViewId, to: ViewId): void {
-    if (this.#still.matches) return;
-    const now = this.#now ? shownAt(this.#now, this.#shareNow()) : shapesOf(from);
-    if (now.size === 0) return this.finish();
-    this.#now = { from: now, to, begun: performance.now(), since: null, shapes: new Map() };
+    if (this.#reducedMotion.matches) return;
+    const fromShapes = this.#current ? shownAt(this.#current, this.#currentProgress()) : shapesOf(from);
+    if (fromShapes.size === 0) return this.finish();
+    this.#current = { from: fromShapes, to, begun: performance.now(), since: null, shapes: new Map() };
     this.#content.style.opacity = '0';
-    cancelAnimationFrame(this.#request);
+    cancelAnimationFrame(this.#frameId);
     this.#paint();
   }
 
-  #shareNow(): number {
-    const since = this.#now?.since ?? null;
+  #currentProgress(): number {
+    const since = this.#current?.since ?? null;
     return since === null ? 0 : Math.min(1, (performance.now() - since) / SWITCH_MS);
   }
 
   #paint = (): void => {
-    const now = this.#now;
+    const now = this.#current;
     if (!now) return;
     const wall = performance.now();
     if (now.since === null && wall > now.begun) {
       const isLoading = this.#content.querySelector('[aria-busy="true"]') !== null;
       const shapes = isLoading ? now.shapes : shapesOf(now.to);
-      if (shapes.size > 0) Object.assign(now, { shapes, since: wall });
-      else if (wall - now.begun > (isLoading ? PATIENCE_MS : LAYOUT_MS)) return this.finish();
+      if (shapes.size > 0) {
+        now.shapes = shapes;
+        now.since = wall;
+      } else if (wall - now.begun > (isLoading ? PATIENCE_MS : LAYOUT_MS)) return this.finish();
     }
-    const share = this.#shareNow();
+    const share = this.#currentProgress();
     if (share >= 1) return this.finish();
     this.#draw(now, share);
     this.#content.style.opacity = String(Math.max(0, (share - REVEAL) / (1 - REVEAL)));
-    this.#request = requestAnimationFrame(this.#paint);
+    this.#frameId = requestAnimationFrame(this.#paint);
   };
 
   #draw(now: Switch, share: number): void {
@@ -112,14 +114,16 @@ export class ViewTransition {
     ctx.scale(density, density);
     const fades = share > REVEAL ? 1 - (share - REVEAL) / (1 - REVEAL) : 1;
     for (const [ref, shape] of shownAt(now, share)) {
-      const [was, is] = [now.from.has(ref), now.since === null || now.shapes.has(ref)];
-      const strength = was && is ? 1 : was ? Math.max(0, 1 - share * 1.6) : Math.min(1, share * 1.6);
+      const isEntering = !now.from.has(ref);
+      const isLeaving = now.since !== null && !now.shapes.has(ref);
+      const fade = Math.min(1, share * 1.6);
+      const strength = isEntering ? fade : isLeaving ? 1 - fade : 1;
       drawShape(ctx, shape, strength * fades);
     }
   }
 }
 
-/** Returns the shapes at a share of the transition, nodes first so that tasks are drawn over them. */
+/** Returns the shapes at this progress of the transition, nodes first so that tasks are drawn over them. */
 function shownAt({ from, shapes }: Switch, share: number): Map<ObjectRef, ObjectShape> {
   // Eases in and out.
   const eased = share < 0.5 ? 4 * share ** 3 : 1 - (-2 * share + 2) ** 3 / 2;
@@ -132,7 +136,6 @@ function shownAt({ from, shapes }: Switch, share: number): Map<ObjectRef, Object
   return new Map([...shown].sort(([a], [b]) => Number(a.startsWith('task:')) - Number(b.startsWith('task:'))));
 }
 
-/** Interpolates between two shapes of an object. */
 export function between(a: ObjectShape, b: ObjectShape, share: number): ObjectShape {
   const mix = (from: number, to: number): number => from + (to - from) * share;
   const isNear = share < 0.5;

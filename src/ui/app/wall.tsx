@@ -1,4 +1,4 @@
-/** `?embed=stage` on a watched swarm: the caption and the view, scaled up to be read across a room. */
+/** The wall display (`?embed=stage` on a real swarm): the caption and the view, scaled up to be read from afar. */
 import { t } from '@lingui/core/macro';
 import { type CSSProperties, type JSX, type ReactNode, useEffect } from 'react';
 import { Clock } from '../features/timeline/transport.tsx';
@@ -16,7 +16,7 @@ const LARGEST_LAYOUT = { width: 1920, height: 950 } as const;
 /** The caption keeps its size, however large the swarm is. */
 const CAPTION_LAYOUT = { width: 1120, height: 550 } as const;
 
-/** `children` end the footer. */
+/** `children` are shown at the end of the footer. */
 export function Wall({ children }: { children: ReactNode }): JSX.Element {
   const layout = useFiltered((snapshot) => {
     const { machines = [], services = [] } = snapshot ?? {};

@@ -1,11 +1,11 @@
-/** Tells autosave who is acting, so that a tab in which the user only follows a link does not become their latest work. */
+/** Tells autosave whether the user or a script acts, so that merely following a link is not their latest work. */
 import { useActivity } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { send } from '../../state/worker-client.ts';
 
 export function reportAuthorship(): void {
   let hasInteracted = false;
-  /** The user has asked for the activity that is opening. */
+  /** True if the user has asked for the activity that is opening. */
   let isChosen = false;
   let wasScripted = false;
   const onInteraction = (): void => {

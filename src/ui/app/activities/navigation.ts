@@ -1,4 +1,7 @@
-/** Follows what changes the activity from outside: loading the page, Back and Forward, a pasted link and another cluster. */
+/**
+ * Switches the activity (free play, lesson, homework, lab sheet, talk or comparison) when the page loads, on Back and
+ * Forward, and when a link is pasted or another cluster is loaded. `ui/README.md` explains the records.
+ */
 
 import type { SavedView } from '../../../protocol/autosave.ts';
 import type { PageCallResult } from '../../../protocol/worker-messages.ts';
@@ -65,7 +68,7 @@ export function startActivities(first: Opening): void {
   void begin(first);
 }
 
-/** `boot.ts` has asked the worker for the saved work already. */
+/** Starts the first activity. `boot.ts` has asked the worker for the saved work already. */
 function begin({ record, from, followsAutosave }: Opening): Promise<void> {
   const isFree = record.activity.kind === 'free';
   // Until the autosave has opened, a reload has to look for it again.
@@ -80,7 +83,7 @@ function begin({ record, from, followsAutosave }: Opening): Promise<void> {
     if (followsAutosave && view) return continueSaved(view, 'revisit');
     if (followsAutosave) enterHistory('revisit');
     if (view || !isFree) return runActivity(view);
-    // The autosave that has failed began with the session in the address. A cancelled one would take nearly as long again.
+    // A failed autosave falls back to the URL's session. A cancelled one does not, as that would take nearly as long.
     const link = opened?.kept && opened.kept.is !== 'stopped' ? sessionInUrl(location.hash) : null;
     if (link !== null) await openSession({ link });
     await storeUntil(() => useCluster.getState().snapshot !== null, signal);
@@ -116,7 +119,7 @@ function onPopState(): void {
   void goTo(record, 'revisit');
 }
 
-/** Only a new entry counts. Back and Forward change the fragment too. */
+/** Opens a link that was pasted into the address bar. Back and Forward change the fragment too, and are ignored. */
 function onHashChange(): void {
   if (recordInHistory() && ownsHistoryEntry()) return;
   const link = sessionInUrl(location.hash);
@@ -128,10 +131,10 @@ function onHashChange(): void {
   void openSession({ link });
 }
 
-/** A cluster of saved work is shown, and the rest of what was saved with it is still to come. */
+/** Set while a saved cluster is shown, and the view and activity that were saved with it have not arrived. */
 let arriving: { left: ActivityState; replacement: Replacement | null; signal: AbortSignal } | null = null;
 
-/** The user or a script has loaded another cluster. That ends the activity, except for a talk, whose speaker may show any. */
+/** Ends the activity when another cluster is loaded, except for a talk, whose speaker may show any cluster. */
 function onCluster(state: ClusterState, before: ClusterState): void {
   const left = get();
   if (left.phase !== 'ready' || left.activity.kind === 'talk') return;
@@ -158,7 +161,7 @@ function arrive(view: SavedView | null): void {
   const isLink = !ownsHistoryEntry();
   if (view && recordIn(view).activity.kind !== 'free')
     return void continueSaved(view, isLink ? 'revisit' : 'push', wasFree ? left.cluster : left.home);
-  // No scenario makes an imported stack again.
+  // No scenario can recreate an imported stack, so it counts as the user's work.
   if (!view && useCluster.getState().start?.imported) noteUserWork();
   if (replacement) setReplacedClusters([...left.replaced, replacement].slice(-MAX_REPLACED));
   settleActivity();

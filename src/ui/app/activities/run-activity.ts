@@ -1,4 +1,4 @@
-/** Loads the code of an activity and runs it from its record. */
+/** Loads the code of an activity (free play, lesson, homework, lab sheet, talk or comparison) and runs it. */
 
 import { retrying } from '../../../lib/retry.ts';
 import { openSession } from '../../actions/share-link.ts';
@@ -14,8 +14,8 @@ import { sessionInUrl, sheetInUrl } from '../../state/requested-session.ts';
 import { loadScenario } from '../../state/worker-client.ts';
 
 /**
- * Resolves when the code has arrived and a cluster is shown, unless the activity is to load the first one. After a failed
- * download, the page's notice offers a reload.
+ * Waits for the code, and for a cluster unless the activity loads the first one. Gives null after a failed download,
+ * for which the page's notice offers a reload.
  */
 async function loaded<Module>(signal: AbortSignal, load: () => Promise<Module>): Promise<Module | null> {
   const module = await retrying(load).catch(() => null);
@@ -54,12 +54,12 @@ export const runRecord: Runner = async ({ activity }, view, signal) => {
   }
 };
 
-/** The link holds the sheet's cluster too. */
+/** Opens the lab sheet in the URL, which holds the sheet's cluster too. */
 async function openSheetInAddress(signal: AbortSignal): Promise<void> {
   if (await loaded(signal, () => import('../../player/sheet/shared-sheet.ts'))) await openAddress();
 }
 
-/** Makes the cluster that the address names, for an entry of the browser's history that has no autosave. */
+/** Loads the cluster that the URL names, for an entry of the browser's history that has no autosave. */
 async function openAddress(): Promise<void> {
   const link = sessionInUrl(location.hash);
   if (link === null)
@@ -67,7 +67,7 @@ async function openAddress(): Promise<void> {
   else await openSession({ link });
 }
 
-/** Free play has become ready with the list of this assignment open. */
+/** Shows an assignment's list again, which was open when free play was left. */
 export function reopenHomework(assignment: string): Promise<void> {
   return duringActivity(async (signal) => {
     const code = await loaded(signal, () => import('../../player/homework/open-assignment.ts'));

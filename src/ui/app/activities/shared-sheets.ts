@@ -1,4 +1,4 @@
-/** Lets a shared session take the open lab sheet along. The worker knows only the session, and the sheet's code loads on demand. */
+/** Adds the open lab sheet to a shared session. The worker knows only the session; the sheet's code loads on demand. */
 import { retrying } from '../../../lib/retry.ts';
 import { setSheetSharing } from '../../actions/share-link.ts';
 import { useActivity } from '../../state/activity/activity.ts';

@@ -31,7 +31,7 @@ export default function LessonPanel(): JSX.Element {
   const stepIndex = useLesson((state) => state.stepIndex);
   const hasSkipped = useLesson((state) => state.skipped.length > 0);
   const previewed = useRecorder((state) => state.previewed);
-  // The buttons of a step forget their ticks when the cluster is restored. The page's first cluster restores nothing.
+  // This key resets a step's buttons when its cluster is restored. The page's first cluster is no restore.
   const sessionNumber = useCluster((state) => Math.max(1, state.sessionNumber));
   const homework = useRunningHomework();
   const isEditing = useGuide((state) => state.editingLesson);

@@ -89,7 +89,7 @@ export default function TeachDialog(): JSX.Element {
   );
 }
 
-/** Returns the assignment that has only this lesson. It is made once, so that all students' results have the same id. */
+/** Returns the assignment with only this lesson. It is created once, so that all students' results share its id. */
 function assignmentOf(lesson: Lesson): Assignment {
   const { assignments } = useOwnAssignments.getState();
   const known = assignments.findLast(({ items }) => items.length === 1 && items[0]!.id === lesson.id);

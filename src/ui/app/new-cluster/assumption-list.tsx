@@ -1,4 +1,4 @@
-/** The assumptions of an import, grouped by kind, each with a field that changes it. */
+/** Lists the assumptions of an import (values supplied for what the stack's files lack), each with a field to edit. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useId, useState } from 'react';
 import type { Assumption, AssumptionKind } from '../../../protocol/import.ts';
@@ -84,7 +84,7 @@ export function AssumptionList(props: {
   );
 }
 
-/** `hint` previews the content while the group is closed. */
+/** A collapsible group. `hint` previews the content while it is closed. */
 export function Group(props: {
   name: string;
   count: number;

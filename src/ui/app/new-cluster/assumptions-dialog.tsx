@@ -1,4 +1,4 @@
-/** Lists what was assumed about the running stack, and imports it again with the user's own values. */
+/** Lists the values that the import assumed for the running stack, and imports it again with the user's own. */
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useEffect, useRef, useState } from 'react';
 import { create } from 'zustand';

@@ -15,7 +15,7 @@ export interface FetchedStack {
   host: string;
 }
 
-/** The addresses after the first are override files. `page` is this page's own address. */
+/** Fetches a stack file, and override files from any further addresses. `page` is this page's own address. */
 export async function fetchStack(
   addresses: readonly string[],
   page: string,

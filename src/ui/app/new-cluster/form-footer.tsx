@@ -1,4 +1,4 @@
-/** The end of a long dialog, which stays in sight: what went wrong or is being done, and the buttons. */
+/** The sticky footer of a long dialog: an error, a hint or progress text, and the buttons. */
 import type { JSX, ReactNode } from 'react';
 import { Alert } from '../../components/alert.tsx';
 import { dangerNote, dialogFooter } from '../../components/surfaces.ts';

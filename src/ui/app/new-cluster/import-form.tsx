@@ -1,4 +1,4 @@
-/** The review of a stack or a real swarm, before it replaces the cluster. */
+/** The form in which the user reviews an imported stack or swarm, before it replaces the cluster. */
 
 import { plural, t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useEffect, useId, useRef } from 'react';
@@ -96,7 +96,7 @@ function SourceSummary({ source: { files, name, host, stacks, skipped = [] } }: 
   );
 }
 
-/** Stays while a name is refused, so that it can be corrected. */
+/** The field for the stack's name. It stays while a name is rejected, so that it can be corrected. */
 function NameField(): JSX.Element | null {
   const name = useImport(({ stackName, plan }) => stackName ?? plan?.start.imported?.name);
   const [id, hintId] = [useId(), useId()];

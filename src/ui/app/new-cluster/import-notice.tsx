@@ -1,4 +1,4 @@
-/** Tells of an import that opened without the user's review of everything: where it came from, and how much it assumes. */
+/** Announces an import that the user has not fully reviewed: where it came from, and how much it assumes. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button, CloseButton } from '../../components/button.tsx';

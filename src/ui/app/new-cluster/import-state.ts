@@ -1,4 +1,7 @@
-/** The steps of an import: take a source, choose one of its stacks, review the plan, open it. */
+/**
+ * The state and steps of importing a Compose stack in the Open dialog: read a source, choose one of its stacks, review
+ * the plan, and open it. A step that returns false has opened nothing yet.
+ */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { type ImportRequest, isOverrideName } from '../../../protocol/import.ts';
@@ -47,7 +50,7 @@ useDialog.subscribe(({ dialog }, before) => {
   forgetSource();
 });
 
-/** Also forgets the URL's `?stack=`, so that a reload continues whatever the user does next. */
+/** Cancels the import, and removes `?stack=` from the URL, so that a reload continues what the user does next. */
 export function cancelImport(): void {
   cancelStep();
   const page = new URL(location.href);
@@ -102,7 +105,7 @@ function show(plan: ImportPlan): false {
   return false;
 }
 
-/** Text opens at once if there is nothing to tell or to choose. */
+/** Imports pasted text. It opens without a review if there is nothing to report or to choose. */
 export async function importText(text: string, signal: AbortSignal): Promise<unknown> {
   set({ text });
   const plan = await review(signal);
@@ -110,12 +113,12 @@ export async function importText(text: string, signal: AbortSignal): Promise<unk
   return plan.notes.length > 0 || hasChoices ? show(plan) : open(plan, []);
 }
 
-/** `text` is a stack file that needs the files, or describes the swarm for theirs, or is empty. */
+/** Imports files. `text` is empty, or a pasted stack file that needs them, or a description of their swarm. */
 export async function importFiles(read: ReadFiles, text: string, signal: AbortSignal): Promise<false> {
   const list = read.skipped.join('; ');
   if (Object.keys(read.files).length === 0) throw new Error(t`Skipped: ${list}.`);
   set({ text, source: { ...read, stacks: [] }, stack: null, merges: false });
-  // A stack file may be incomplete without its override. If it is refused with it too, that refusal is shown.
+  // A stack file may be incomplete without its override. If it fails with that too, the second error is shown.
   const plan = await review(signal).catch(() => {
     signal.throwIfAborted();
     set({ merges: true });
@@ -172,7 +175,6 @@ export async function importLinkedStack(): Promise<void> {
   });
 }
 
-/** Opens the reviewed plan, with the user's choices. */
 export const confirmImport = (plan: ImportPlan): Promise<void> =>
   run(t`Importing…`, async (signal) => {
     const { choices, stackName } = get();

@@ -1,4 +1,4 @@
-/** The calls that stand-ins make by inference, each with its source and a switch, and their export. */
+/** Lists and exports the calls between services that the import has inferred, each with its source and a switch. */
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { type JSX, useState } from 'react';

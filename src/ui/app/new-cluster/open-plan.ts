@@ -12,12 +12,12 @@ import { typeCommand } from '../../state/terminal-sessions.ts';
 import { call, loadScenario } from '../../state/worker-client.ts';
 
 interface LastImport {
-  /** The cluster that the rest is about. */
+  /** Identifies the cluster that this import created. */
   sessionNumber: number;
   notes: readonly string[];
   /** Where its files were fetched. */
   host: string | undefined;
-  /** The user has not reviewed all of this, so a notice offers it. */
+  /** True if the user has not reviewed all of the import, so a notice offers that. */
   isUnseen: boolean;
   /** The files that the import left out. They are only in memory, for an edit or a choice that needs them. */
   spareFiles: Readonly<Record<string, string>>;
@@ -49,7 +49,7 @@ export async function readPlanAgain(
   return readPlan({ ...request, spareFiles, choices: { ...request.choices, ...choices } });
 }
 
-/** `seenNotes` is null if the user has reviewed nothing. */
+/** Loads the plan's cluster and deploys its stack. `seenNotes` is null if the user has reviewed nothing. */
 export async function openPlan(
   { start, command, notes, leftOut, web }: ImportPlan,
   seenNotes: readonly string[] | null,

@@ -1,8 +1,8 @@
-/** The state of the Open dialog, which does one thing at a time. Its text outlives it, so that no refusal loses any typing. */
+/** The state of the Open dialog, which runs one step at a time. Its text outlives it, so that no error loses input. */
 import { create } from 'zustand';
 import { clearDialogFailure, openDialog } from '../../state/dialog.ts';
 
-/** Rejects with a message for the user. Gives false if nothing has opened yet. */
+/** One step of opening something. It rejects with a message for the user, and returns false if nothing has opened. */
 export type Step = (signal: AbortSignal) => unknown;
 
 export interface Answer {
@@ -20,7 +20,7 @@ interface OpenState {
   outcome: string;
 }
 
-const idle = { question: null, activity: '', outcome: '' };
+const idle: Omit<OpenState, 'text'> = { question: null, activity: '', outcome: '' };
 export const useOpen = create<OpenState>()(() => ({ ...idle, text: '' }));
 
 export const enterOpenText = (text: string): void => useOpen.setState({ text });

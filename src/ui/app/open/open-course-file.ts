@@ -1,4 +1,4 @@
-/** Opens the formats that need the course. A student and a teacher open the same files, so it asks what they are for. */
+/** Opens lessons, assignments, talks and progress files. Students and teachers share files, so it asks what to do. */
 import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { readLessonFile } from '../../../course/format/lesson-formats.ts';
@@ -25,7 +25,7 @@ import { type Answer, ask, showOpenOutcome } from '../new-cluster/open-state.ts'
 
 export const courseOpeners = { lesson: offerLesson, assignment: offerAssignment, talk: present, progress: addProgress };
 
-/** A link is made for students. The teacher's copy is the file. */
+/** Opens the assignment in a link as a student. A teacher's copy comes as a file. */
 export const openPacked = async (packed: string): Promise<void> =>
   openAssignment(await unpackAssignment(packed), 'link');
 
@@ -88,7 +88,7 @@ function offerAssignment(text: string, origin: string): false {
   ]);
 }
 
-/** Replaces another version of the same assignment only on request. */
+/** Saves an assignment under Teach. It asks before replacing another version of it. */
 function keepCopy(opened: Assignment): unknown {
   const { assignments, deleted } = useOwnAssignments.getState();
   const stored = [...assignments, ...deleted].find(({ id }) => id === opened.id);

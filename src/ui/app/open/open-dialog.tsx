@@ -1,4 +1,4 @@
-/** The Open dialog: takes any file, folder, link or text, and lists My work. A question or a stack's review may follow. */
+/** The Open dialog: takes a file, folder, link or text, and lists saved work. A question or a review may follow. */
 import { t } from '@lingui/core/macro';
 import { Files, FolderOpen } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';

@@ -1,4 +1,4 @@
-/** Reads what the user has chosen, dropped or pasted, and opens it as what it is. */
+/** Recognises the kind of what the user has chosen, dropped or pasted, and passes it to the matching reader. */
 import { t } from '@lingui/core/macro';
 import {
   bareJson,
@@ -49,7 +49,7 @@ export function openTyped(): void {
   void run(t`Loading…`, (signal) => openOneOf(foundIn(useOpen.getState().text), {}, signal));
 }
 
-/** The paste may be a slip, so anything but a tutorial waits in the field. */
+/** Opens a pasted tutorial. Any other text waits in the field, because the paste may be an accident. */
 export function openPasted(text: string): void {
   forgetSource();
   enterOpenText(text);
@@ -82,7 +82,7 @@ export function openFiles(coming: Promise<ChosenFile[]> | ChosenFile[]): void {
   });
 }
 
-/** The lab sheet that is open may need such a file on its hosts. */
+/** Returns true for a file that the open lab sheet may need on its hosts. */
 const isMaterial = ({ kind, text }: Recognised): boolean =>
   kind === 'stack' || kind === 'swarm' || (kind === 'sheet' && !isTutorial(text));
 

@@ -1,4 +1,4 @@
-/** Opens what is dropped or pasted on the page, unless something on it has taken that: a terminal, an editor or a field. */
+/** Opens what is dropped or pasted on the page, unless a terminal, an editor or a field has taken it. */
 import { type ContentKind, isTutorial, recognise } from '../../../course/opening/recognise.ts';
 import { retrying } from '../../../lib/retry.ts';
 import { TEXT_FIELDS } from '../../actions/typing.ts';
@@ -6,7 +6,7 @@ import { droppedIn } from '../../components/chosen-files.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useDialog } from '../../state/dialog.ts';
 
-/** Outside a dialog a paste goes to the terminal, where a command may be waiting for a stack file or an address. */
+/** Outside a dialog only these kinds open. Others go to the terminal, where a command may be waiting for them. */
 const NOT_FOR_A_SHELL: readonly ContentKind[] = ['cluster', 'cast', 'talk', 'assignment', 'results', 'progress'];
 
 const load = () => retrying(() => import('./open-input.ts'));

@@ -1,4 +1,4 @@
-/** The entries of the search palette: objects, actions, commands, moments, breakpoints, views and scenarios. */
+/** Builds the entries of the search palette: objects, actions, commands, events, breakpoints, views and scenarios. */
 
 import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
@@ -54,7 +54,6 @@ const plainStops = [
   'container exits',
   'message lost',
 ];
-/** How many of the latest important events are offered. */
 const MOMENTS = 60;
 /** Only links between managers are listed; the others are reached through a node's own entry. */
 const MOST_PAIRS = 21;
@@ -85,7 +84,7 @@ export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (q
   return (query) => [...first, ...aboutObjects(query), ...last];
 }
 
-/** The query may itself be a command, a time or a breakpoint. */
+/** Returns the entry for a query that is itself a command, a time or a breakpoint. */
 export function entriesOfQuery(query: string): Entry[] {
   const text = query.trim();
   if (/^docker\s+\S/.test(text)) return [running(text)];
@@ -102,7 +101,7 @@ export function entriesOfQuery(query: string): Entry[] {
   return stop ? [stopping(stop[1]!)] : [];
 }
 
-/** A harmless entry for any query. It leads the list when nothing better does. */
+/** Returns an entry that searches the events. It changes nothing, so it can lead the list for any query. */
 export function eventSearch(query: string): Entry {
   return {
     group: t`Show`,
@@ -113,7 +112,7 @@ export function eventSearch(query: string): Entry {
 
 const show = (text: string, run: () => void, keywords?: string): Entry => ({ group: t`Show`, text, run, keywords });
 
-/** The short list that is offered before the user types. */
+/** Returns the short list that is offered before the user types. */
 export function doors(): Entry[] {
   const simulated = [
     show(t`Learn: all lessons`, () => openDialog('lessons'), KEYWORDS.learn),
@@ -232,7 +231,7 @@ function objects({ machines: hosts, services }: Snapshot, { machines, tasks }: S
   ];
 }
 
-/** The actions of nodes, services and running tasks. */
+/** Returns the enabled actions of nodes, services and running tasks. */
 function actions(snapshot: Snapshot, { machines, tasks }: Shortlist): Entry[] {
   const refs: { ref: Ref; name: string }[] = [
     ...machines.map(({ name }) => ({ ref: `machine:${name}` as const, name })),
@@ -260,7 +259,7 @@ function actions(snapshot: Snapshot, { machines, tasks }: Shortlist): Entry[] {
   });
 }
 
-/** The keyboard's way to the gestures that cut and restore links. */
+/** Returns entries that cut and restore links, as the keyboard's alternative to the mouse gestures. */
 function linkActions(snapshot: Snapshot): Entry[] {
   const tool = (text: string, run: () => void): Entry => ({ group: t`Tool`, text, run });
   const act = (text: string, run: () => void): Entry => ({ group: t`Action`, text, changes: true, run });
@@ -299,10 +298,10 @@ function onManager(act: (host: string, command: string) => void, command: string
   setTimeout(requestTerminalFocus);
 }
 
-/** Ctrl+E and Ctrl+U. Ctrl+Y brings back what stood at the prompt. */
+/** Ctrl+E and Ctrl+U clear the prompt. Ctrl+Y brings its text back. */
 const CUT_LINE = '\x05\x15';
 
-/** Puts a command at a manager's prompt. */
+/** Returns an entry that types a command at a manager's prompt, without running it. */
 export function typing(command: string): Entry {
   return { group: t`Type`, text: command, isCommand: true, run: () => onManager(sendInput, CUT_LINE + command) };
 }

@@ -1,7 +1,7 @@
-/** The words that a beginner may use for an action, besides those of its label. */
+/** The search palette's synonyms: words that a beginner may use for an action, besides those of its label. */
 import { t } from '@lingui/core/macro';
 
-/** By the id of an object's action. */
+/** The keys are the ids in `actions/actions.ts`. */
 export const ACTION_KEYWORDS: Readonly<Record<string, string>> = {
   power: t`turn switch power off on shut down stop crash boot machine server`,
   cable: t`unplug plug pull cut network cable node offline`,

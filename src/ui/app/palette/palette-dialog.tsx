@@ -1,4 +1,4 @@
-/** The search palette (Ctrl-K): objects, actions, and the passages that answer a question. */
+/** The search palette (Ctrl+K). It finds objects, actions, and passages of the lessons and the manual. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, useId, useMemo, useRef, useState } from 'react';
@@ -18,7 +18,6 @@ export default function PaletteDialog() {
   const [showsAll, setShowsAll] = useState(false);
   const field = useRef<HTMLInputElement>(null);
   const list = useId();
-  const close = () => closeDialog();
   // The entries come from one snapshot, so that the list does not move under the pointer.
   const offer = useMemo((): Offer => {
     const state = useCluster.getState();
@@ -35,7 +34,7 @@ export default function PaletteDialog() {
   const choose = (entry: Entry | undefined) => {
     if (!entry) return;
     if (entry.staysOpen) field.current?.focus();
-    else close();
+    else closeDialog();
     entry.run();
   };
   const onKeyDown = (event: KeyboardEvent) => {
@@ -52,7 +51,7 @@ export default function PaletteDialog() {
     }
   };
   return (
-    <Dialog title={t`Search`} onClose={close} width="w-[860px]">
+    <Dialog title={t`Search`} onClose={closeDialog} width="w-[860px]">
       <input
         ref={field}
         autoCapitalize="none"

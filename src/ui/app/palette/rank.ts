@@ -13,7 +13,7 @@ export interface Entry {
   changes?: boolean;
   /** The entry to put before this one if it would otherwise come first. */
   harmless?: Entry;
-  /** It is shown as this passage. */
+  /** The passage of documentation that is shown in place of `text`. */
   hit?: Hit;
   /** Running it does not close the search. */
   staysOpen?: boolean;
@@ -24,7 +24,7 @@ const MOST_RESULTS = 40;
 /** Words that a query may contain without meaning anything. */
 const FILLERS = t`a an the to of my`.split(' ');
 
-/** `exact` entries come from the query itself and lead the list. */
+/** Returns the entries that match the query, best first. `exact` ones come from the query itself and lead. */
 export function rank(exact: readonly Entry[], entries: readonly Entry[], query: string): Entry[] {
   const byText = bestMatches(entries, ({ group, text }) => `${text} ${group}`, query, MOST_RESULTS);
   const others = entries.filter((entry) => entry.keywords && !byText.includes(entry));
@@ -34,7 +34,7 @@ export function rank(exact: readonly Entry[], entries: readonly Entry[], query: 
   return [...exact, ...matches.filter(({ text }) => !exact.some((entry) => entry.text === text))];
 }
 
-/** `fallback` must be harmless. */
+/** Puts a harmless entry before a first one that changes the cluster. `fallback` must be harmless. */
 export function harmlessFirst(found: Entry[], fallback: Entry): Entry[] {
   const [first] = found;
   return first?.changes ? [first.harmless ?? fallback, ...found] : found;

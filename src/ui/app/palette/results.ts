@@ -1,4 +1,4 @@
-/** Puts the actions, objects and passages for a query into one list. */
+/** Merges the palette's actions and objects for a query with the matching passages of documentation. */
 import { t } from '@lingui/core/macro';
 import type { Hit } from '../../../course/search/search.ts';
 import { addressOf } from '../../player/search/hit-text.tsx';
@@ -6,16 +6,16 @@ import type { Answers } from '../../player/search/use-search.ts';
 import { doors, entriesOfQuery, eventSearch, starting, typing } from './entries.ts';
 import { type Entry, harmlessFirst, rank } from './rank.ts';
 
-/** No more entries stand before the passages, unless the user asks for them. */
+/** At most this many entries come before the passages, unless the user asks for more. */
 const LEADING = 2;
 
 export interface Offer {
   entriesFor(query: string): Entry[];
-  /** Of the cluster's nodes and services, in lower case. */
+  /** The names of the cluster's nodes and services, in lower case. */
   names: ReadonlySet<string>;
 }
 
-/** `showAll` is null once it has been called. */
+/** Returns the rows of the palette. `showAll` expands the entries, and is null once it has been called. */
 export function resultsFor(
   query: string,
   offer: Offer,
@@ -38,7 +38,7 @@ export function resultsFor(
   if (hits.length === 0 || namesObject || (exact.length > 0 && !isQuestion))
     return harmlessFirst([...entries, ...passages], eventSearch(query.trim()));
 
-  // The best passage is harmless too. Taking that place, it moves no entry when it arrives.
+  // The best passage takes the place of the harmless first entry, so that no row moves when it arrives.
   const first = entries[0]?.changes ? passages.splice(0, 1) : [];
   const count = entries.length - LEADING;
   if (!showAll || count < 2) return [...first, ...entries, ...passages];

@@ -1,6 +1,6 @@
 /** Picks the objects that a query may mean. A large cluster has too many to build entries for all of them. */
 
-/** A list up to this length is searched whole. */
+/** A list up to this length is not shortened. */
 const SEARCHED_WHOLE = 200;
 const SHORTLIST_LENGTH = 50;
 

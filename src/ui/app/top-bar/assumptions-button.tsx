@@ -1,4 +1,4 @@
-/** Opens the assumptions of the imported stack. */
+/** The top bar's button that lists the values that an import has assumed for the running stack. */
 import { t } from '@lingui/core/macro';
 import { ListChecks } from 'lucide-react';
 import type { JSX } from 'react';

@@ -1,4 +1,4 @@
-/** After "Continue in the simulator": shows once how the copy differs from the real swarm, and keeps a button to show it again. */
+/** Shows once how a simulated copy differs from the real swarm, and keeps a button to show that again. */
 import { t } from '@lingui/core/macro';
 import { Info } from 'lucide-react';
 import { type JSX, useEffect, useState } from 'react';

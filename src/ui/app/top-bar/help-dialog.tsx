@@ -29,7 +29,7 @@ export default function HelpDialog() {
   const singleKeys = useSettings((state) => state.singleKeys);
   const hasScenarios = useCapability('scenarios');
   return (
-    <Dialog title={t`Help and shortcuts`} onClose={() => closeDialog()} width="w-[760px]">
+    <Dialog title={t`Help and shortcuts`} onClose={closeDialog} width="w-[760px]">
       <div className="space-y-2 text-t2">
         <p>{t`Swarmscope simulates a whole Docker Swarm in this tab. The managers run Raft, the scheduler places tasks, and requests travel through the routing mesh. Nothing leaves your browser.`}</p>
         <ul className="list-disc space-y-1 pl-5">

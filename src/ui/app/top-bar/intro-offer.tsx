@@ -16,7 +16,7 @@ const setting = 'swarmscope.tour';
 
 export function IntroOffer() {
   const hasLesson = useHasLessonColumn();
-  // The name of an imported stack and its Assumptions button need the room.
+  // The name of an imported stack and its Assumptions button need the space.
   const isImported = useCluster((state) => state.start?.imported !== undefined);
   const isMedium = useMedia('(min-width: 1260px)');
   useEffect(() => {

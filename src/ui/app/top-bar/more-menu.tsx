@@ -1,4 +1,4 @@
-/** The menu of everything that is needed less often. */
+/** The top bar's More menu, with the commands and settings that are needed less often. */
 
 import { t } from '@lingui/core/macro';
 import {
@@ -90,7 +90,7 @@ function TextSize(): JSX.Element {
   );
 }
 
-/** A narrow bar has no room for Teach or Search, so the menu offers them. */
+/** Returns the menu's sections. They include Teach, Search and Open if the bar has no space for those. */
 function sections(hasTeach: boolean, openSetting: (setting: Setting) => void): MenuSection[] {
   const { theme, snapshot, select } = useCluster.getState();
   const ifSimulated = (item: MenuItem): MenuItem[] => (hasCapability('scenarios') ? [item] : []);
@@ -155,7 +155,7 @@ function sections(hasTeach: boolean, openSetting: (setting: Setting) => void): M
   ];
 }
 
-/** The caption has room for three controls, and these are the rest. */
+/** Returns the caption's controls that do not fit among the three that it shows itself. */
 function captionItems(openOptions: () => void): MenuItem[] {
   const { snapshot, withheld } = useCluster.getState();
   const { hidden } = useHiddenParts.getState();

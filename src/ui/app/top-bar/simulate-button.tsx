@@ -1,4 +1,4 @@
-/** Turns the current state of a watched swarm into a scenario and opens it in the simulator, where failures can be tried safely. */
+/** Copies the current state of a real swarm into the simulator, where failures can be tried safely. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import type { ApiResponse } from '../../../protocol/api.ts';

@@ -1,4 +1,4 @@
-/** Carries the copy of a watched swarm, with its notes, to the simulator's page in the same tab. */
+/** Passes the copy of a real swarm, with notes on its differences, to the simulator's page in the same tab. */
 
 import type { Start } from '../../../protocol/start.ts';
 import type { SwarmCopy } from '../../../stacks/docker-output/copy-watched-swarm.ts';
@@ -19,7 +19,7 @@ export function storeCopy({ start, notes }: SwarmCopy): void {
 
 export const storeNotes = (notes: CopyNotes): void => sessionStorage.setItem(NOTES_KEY, JSON.stringify(notes));
 
-/** Returns null unless this scenario is the stored copy. */
+/** Returns the stored notes, or null unless this scenario is the stored copy. */
 export function notesOn(start: Start): CopyNotes | null {
   if (!new URLSearchParams(location.search).has('simulate')) return null;
   if (sessionStorage.getItem(IMPORTED_SCENARIO_KEY) !== JSON.stringify(start)) return null;

@@ -52,7 +52,7 @@ export function PhoneTopBar() {
         <ScenarioButton />
         <Actions iconsOnly isPhone />
       </div>
-      {/* The picture needs the room of a row that would hold only one tab. */}
+      {/* The row is hidden if it would hold only one tab, because the view needs the space. */}
       <div data-control="views" className="h-11 px-2 in-data-[hidden~=views]:hidden">
         <ViewTabs />
       </div>
@@ -105,7 +105,7 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
       )}
       <Button
         {...dialogButton}
-        // A narrow phone has no room for it. More has it too.
+        // A narrow phone has no space for it, and offers it in the More menu.
         className="max-[400px]:hidden"
         icon={Search}
         aria-label={t`Search`}
@@ -118,7 +118,7 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
   );
 }
 
-/** Names the scenario and opens the chooser. For a watched swarm it shows the state of the connection instead. */
+/** Names the scenario and opens the chooser. For a real swarm it shows the state of the connection instead. */
 function ScenarioButton() {
   const title = useCluster((state) => state.start?.title) ?? t`Loading`;
   const seed = useCluster((state) => state.snapshot?.seed) ?? 0;

@@ -1,4 +1,4 @@
-/** Intercepts the page's writes to the content of nodes. A browser's translator has prototypes of its own, and is not affected. */
+/** Intercepts the page's writes to DOM nodes. A browser's translator has its own prototypes, and is not affected. */
 
 /** Must call `write` and return its result. `node` is the one whose text or children will change. */
 type Interceptor = (node: Node, write: () => unknown) => unknown;

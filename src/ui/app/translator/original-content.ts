@@ -1,4 +1,4 @@
-/** Works out from mutation records what nodes held before, and puts that back. */
+/** Works out from mutation records what DOM nodes held before a browser's translator changed them, and restores it. */
 
 /** An element's children, or a text node's text. */
 export type Content = Node[] | string;
@@ -20,7 +20,7 @@ export function contentBefore(records: readonly MutationRecord[]): Map<Node, Con
   return new Map<Node, Content>([...texts, ...children]);
 }
 
-/** A node that is in its place is not moved, so it keeps its focus and its scroll position. */
+/** Puts the contents back. A node that is in its place is not moved, so it keeps its focus and scroll position. */
 export function restoreContent(contents: ReadonlyMap<Node, Content>): void {
   // All removals come first, because a former parent may now be inside its child.
   for (const [node, content] of contents) {

@@ -1,6 +1,6 @@
 /**
- * Makes a translator take changed sentences for new ones, by moving their elements to where they already are. Otherwise
- * Firefox translates each changed text node by itself, and overwrites it when an older translation of the sentence arrives.
+ * Makes a browser's translator treat changed sentences as new, by moving their elements to where they are. Otherwise
+ * Firefox translates each changed text node alone, and overwrites it when an older translation arrives.
  */
 
 /** Unlike `insertBefore`, this keeps the focus and running animations. Older browsers lack it. */
@@ -15,7 +15,7 @@ export function renewSentences(changed: readonly Node[]): void {
 
 function sentenceAround(element: Element | null): Element[] {
   if (!(element instanceof HTMLElement) || !document.body.contains(element)) return [];
-  // A command inside a sentence counts, but not the inside of the picture or the terminal, which change in every frame.
+  // A command inside a sentence counts, but not the view or the terminal, which change in every frame.
   if (element.closest('div')?.translate === false || ![...element.children].every(isInline)) return [];
   const outer = isInline(element) ? sentenceAround(element.parentElement) : [];
   return element.translate ? [element, ...outer] : outer;

@@ -31,7 +31,7 @@ export function tolerateTranslator(): void {
   notice([]);
 }
 
-/** The page creates no `<font>`. */
+/** Returns true if the record adds a `<font>`, which translators create and the page never does. */
 function addsFont({ addedNodes }: MutationRecord): boolean {
   for (const node of addedNodes) if (node.nodeName === 'FONT') return true;
   return false;

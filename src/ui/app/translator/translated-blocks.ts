@@ -1,4 +1,4 @@
-/** Remembers what each block of text held before a translator changed it. */
+/** Remembers what each block of text held before a browser's translator changed it, for `tolerate-translator.ts`. */
 import { type Content, contentBefore, restoreContent } from './original-content.ts';
 
 /** A sentence runs through these elements, so its words can move between them. */
