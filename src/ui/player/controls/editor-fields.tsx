@@ -1,4 +1,4 @@
-/** Fields of the lesson editor. */
+/** The form fields of the editors for lessons and assignments. */
 import { t } from '@lingui/core/macro';
 import { type ComponentProps, type JSX, type ReactNode, useId, useState } from 'react';
 import type { Check } from '../../../course/format/check.ts';

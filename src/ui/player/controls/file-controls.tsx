@@ -1,4 +1,4 @@
-/** Reports a failure within a dialog. */
+/** Shows an error message within a dialog. */
 import type { JSX } from 'react';
 import { Alert } from '../../components/alert.tsx';
 import { dangerNote } from '../../components/surfaces.ts';

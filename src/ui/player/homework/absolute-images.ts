@@ -1,12 +1,12 @@
-/** Makes the relative addresses of a lesson's images absolute, so that they work wherever its text is stored or passed on. */
+/** Makes the image URLs in a lesson's Markdown absolute, so that they work wherever it is stored or shared. */
 import { isRelative, withoutImageData } from '../../../course/format/markdown/images.ts';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
 import { type Located, lineCount, locateTokens } from '../../../course/format/markdown/read-blocks.ts';
 import { FRONT_MATTER, MAX_BODY } from '../../../course/format/markdown/read-markdown.ts';
 
 /**
- * `source` is one lesson, and `base` the address of the file that it came in. Images load only over HTTPS, so with any other
- * base the text stays as it is. So does a text with a mistake, which reading it reports.
+ * `source` is one lesson, and `base` the address of the file that it came in. Images load only over HTTPS, so with any
+ * other base the text stays as it is. So does a text with a mistake, which reading it reports.
  */
 export function withAbsoluteImages(source: string, base: string): string {
   if (!base.startsWith('https://')) return source;

@@ -1,4 +1,4 @@
-/** Connects the running lesson to the assignment that it is an item of. The assignment holds its answers and help. */
+/** Stores the running lesson's answers and hints in the assignment of which the lesson is an item. */
 
 import type { Lesson } from '../../../course/format/lesson.ts';
 import type { ItemResult } from '../../../course/grading/result.ts';
@@ -8,7 +8,6 @@ import { type AssignedItem, notStarted, setWork, useLesson } from '../store/less
 import { isDiagnosed, versionOf } from './homework-items.ts';
 import { changeStudent, type Homework, homeworkOf, useHomework } from './homework-store.ts';
 
-/** Returns the assignment of the running lesson, if it has one. */
 export function useRunningHomework(): Homework | undefined {
   const id = useLesson((state) => state.assigned?.assignment ?? null);
   return useHomework((state) => homeworkOf(state, id));
@@ -23,7 +22,7 @@ export function resultOf(assigned: AssignedItem): ItemResult {
   return (student && versionOf(student, item, layout).found?.result) ?? emptyResult(layout);
 }
 
-/** Stores a change of an item's result. Work on another version of the item is put aside. */
+/** Updates an item's result and its furthest step. Work on another version of the item moves to `otherVersions`. */
 export function changeResult(
   assigned: AssignedItem,
   change: (result: ItemResult) => Partial<ItemResult>,
@@ -42,7 +41,7 @@ export function changeResult(
   });
 }
 
-/** A student who goes through a fixed incident again loses nothing by its help. */
+/** Records the work on step `index`. Hints cost nothing once an incident has been diagnosed and repaired. */
 export function noteAssignedWork(assigned: AssignedItem, lesson: Lesson, index: number, change: StepWork): void {
   changeResult(assigned, ({ work, guesses = [] }) => {
     const isOver = isIncident(lesson) && work[INCIDENT_STEPS.repair]?.solved && guesses.length > 0;

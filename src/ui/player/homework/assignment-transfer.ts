@@ -1,4 +1,4 @@
-/** Writes and reads an assignment as a link and as a file. Whatever is read may come from anyone, so its size is limited. */
+/** Writes and reads an assignment as a link or a file. The input is untrusted, so its size is limited. */
 import { t } from '@lingui/core/macro';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import { MAX_ASSIGNMENT, readAssignment, slugOf, writeAssignment } from '../../../course/grading/assignment-file.ts';
@@ -22,7 +22,7 @@ export function downloadAssignment(assignment: Assignment): void {
   downloadText(`${slugOf(assignment.title)}.assignment.md`, writeAssignment(assignment), 'text/markdown');
 }
 
-/** Resolves to the assignment and to the name of its source, or to the text of a lab sheet. Rejects with a message for the user. */
+/** Resolves to the assignment and its origin, or to a lab sheet's text. Rejects with a message for the user. */
 export async function readLinked(
   linked: LinkedAssignment,
   page: string,

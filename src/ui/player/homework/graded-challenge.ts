@@ -1,6 +1,7 @@
 /**
- * Runs the graded challenges of an assignment. Each starts from a prepared cluster, and is solved only when the replay
- * of its recording says so, because the teacher's page will do the same.
+ * Runs the graded challenges (exercise steps) of an assignment. Each starts from a prepared cluster. It counts as
+ * solved only if a replay of the student's recorded inputs meets its goals, because that is how the teacher's page
+ * grades it.
  */
 
 import { create } from 'zustand';
@@ -22,7 +23,7 @@ import { homeworkOf, useHomework } from './homework-store.ts';
 
 export type ChallengeNotice =
   | { is: 'checking' }
-  /** `isFirst`: the replay may only lag behind the page, which the next one will show. */
+  /** The replay missed goals. If it `isFirst`, it may only lag behind the page, and the next one will tell. */
   | { is: 'unconfirmed'; goals: ChallengeReplay['goals']; isFirst: boolean }
   | { is: 'unrecorded' }
   | { is: 'failed'; why: string };
@@ -35,7 +36,7 @@ const reasonOf = (error: unknown): string => (error instanceof Error ? error.mes
 export interface AssignedChallenge {
   assigned: AssignedItem;
   lesson: Lesson;
-  /** The graded step. */
+  /** The index of the graded step. */
   step: number;
 }
 
@@ -69,7 +70,7 @@ export async function openPreparedCluster(
   return why === null;
 }
 
-/** Returns null if the shown moment does not belong to the challenge. */
+/** Fetches the challenge's recording. Returns null if the cluster that is shown is not the challenge's. */
 async function record(
   { assigned, lesson, step }: AssignedChallenge,
   metAt?: Micros,
@@ -90,14 +91,14 @@ function keep({ assigned, lesson, step }: AssignedChallenge, recording: Challeng
   });
 }
 
-/** Keeps the recording, as solved if its replay meets the goals. Resolves to the reason if it cannot be replayed. */
+/** Replays a recording, and saves it as solved if it meets the goals. Resolves to a message if the replay fails. */
 export async function judge(
   challenge: AssignedChallenge,
   recording: ChallengeRecording,
 ): Promise<ChallengeReplay | string> {
   const request = { challenge: challengeOf(challenge.lesson, challenge.step), recording };
   const { replay } = await call({ call: 'replay-challenge', ...request });
-  // A pass that only the replay has seen is claimed too, so that a later release looks for it as closely.
+  // If only the replay saw the goals met, its time is saved as `metAt`, so that a later release checks that time too.
   if (typeof replay !== 'string' && replay.isSolved) keep(challenge, { metAt: replay.recordedAt, ...recording }, true);
   return replay;
 }
@@ -141,7 +142,7 @@ export function forgetVerdict(): void {
   notify(null);
 }
 
-/** Has the goals confirmed once the page sees them met. `onVerdict` is called after a replay that has not solved the step. */
+/** Starts a replay to confirm goals that the page sees as met. Calls `onVerdict` after the replay. */
 export function confirmGoals(challenge: AssignedChallenge, areMet: boolean, now: Micros, onVerdict: () => void): void {
   if (useChallenge.getState().notice?.is === 'checking') return;
   if (!areMet) return void (refusal && forgetVerdict());
@@ -167,14 +168,14 @@ function noticeOf(replay: ChallengeReplay | string | null, isFirst: boolean): Ch
   return replay.isSolved ? null : { is: 'unconfirmed', goals: replay.goals, isFirst };
 }
 
-/** A closed tab loses at most this much of an unsolved challenge's recording. */
+/** An unsolved challenge is recorded at this interval, so a closed tab loses no more than that. */
 const RECORDING_MS = 5000;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 /** The `sessionNumber` of a cluster whose challenge began before this page did. */
 let resumedSession: number | null = null;
 
-/** The page has not seen what happened before a reload, so replays look for the goals too from now on. */
+/** Continues a challenge after a reload. The page has missed earlier events, so every recording is now replayed. */
 export function resumeChallenge(): void {
   resumedSession = useCluster.getState().sessionNumber;
   noteNews();
@@ -209,7 +210,7 @@ useLesson.subscribe(({ watched, work, assigned, reached, visits }, before) => {
     forgetVerdict();
     updateVisit(reached, { isDone: true });
   }
-  // A recording is sealed with the number of hints.
+  // A recording includes the number of hints, so a new hint outdates it.
   const hasNewHint = Object.entries(work).some(([step, { hints }]) => hints !== before.work[step]?.hints);
   if (hasNewHint || watched.goals.join() !== before.watched.goals.join()) noteNews();
 });

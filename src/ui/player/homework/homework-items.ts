@@ -1,4 +1,4 @@
-/** The lessons of an assignment, and where a student stands in each. */
+/** Parses the items (lessons) of an assignment, and computes a student's progress and grade in each. */
 
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
@@ -16,7 +16,7 @@ import type { Homework } from './homework-store.ts';
 
 const read = new WeakMap<Assignment, readonly GradedItem[] | BadLesson>();
 
-/** Returns the error if an item cannot be read, as when a later release has stored it. */
+/** Returns the parsed items, or the error if one cannot be read, as when a later release has stored it. */
 export function itemsOf(assignment: Assignment): readonly GradedItem[] | BadLesson {
   return cached(read, assignment, readItems);
 }
@@ -36,7 +36,7 @@ export function readableItems(assignment: Assignment): readonly GradedItem[] {
   return items instanceof BadLesson ? [] : items;
 }
 
-/** Returns the student's work on one version of an item, and what `otherVersions` must hold when that goes into `items`. */
+/** Finds the student's work on one version (`layout`) of an item. `others` is the rest of `otherVersions`. */
 export function versionOf(
   student: StudentWork,
   item: string,
@@ -51,12 +51,14 @@ export function versionOf(
   return { found, others: all.filter((version) => version !== found) };
 }
 
-/** Returns nothing if the student has not opened the item, or only when it had other steps or answers. */
+/**
+ * Returns the student's result, unless they have not opened the item, or only a version with other steps or answers.
+ */
 export function resultIn(student: StudentWork, { id, lesson }: GradedItem): ItemResult | undefined {
   return versionOf(student, id, layoutOf(lesson)).found?.result;
 }
 
-/** Work that no longer counts here gets a layout that fits no lesson, because a file cannot show that the right answers have changed. */
+/** Returns the results to hand in. Outdated work gets an invalid layout, as a file cannot show changed answers. */
 export function itemsToHandIn(homework: Homework): StudentWork['items'] {
   const { assignment, items } = homework;
   const begun = readableItems(assignment).filter(({ id }) => Object.hasOwn(items, id));
@@ -112,7 +114,7 @@ function itemStanding(student: StudentWork, item: GradedItem, grade: ItemGrade):
     ...grade.questions.filter(({ answer }) => answer === null && !diagnosed).map(({ step }) => step),
     ...gradedSteps(lesson).filter((step) => !isSettled(lesson, step, result)),
   ];
-  // A learning platform keeps only the work, which shows how far the student has come at least.
+  // A learning platform does not store `reached`, so the steps with work give a lower bound.
   const passed = [...lesson.steps.keys()].map((step) => (work[step]?.solved ? step + 1 : work[step] ? step : 0));
   const furthest = Math.max(reached, diagnosed ? INCIDENT_STEPS.repair : 0, ...passed);
   const mustDiagnose = isIncident(lesson) && !diagnosed && !work[INCIDENT_STEPS.repair]?.solved;

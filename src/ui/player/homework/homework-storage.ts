@@ -25,7 +25,7 @@ export interface StudentWork extends Required<Pick<Result, 'id' | 'name' | 'form
   reached: Readonly<Record<string, number>>;
   /** The work on other versions of the items than those in `items`. */
   otherVersions?: readonly ItemVersion[] | undefined;
-  /** A name that is entered before any work brings a new id. The clusters of a practice run still have one of these. */
+  /** The student's earlier ids. Entering a name before any work changes the id, but autosaves keep the old one. */
   formerIds?: readonly string[] | undefined;
 }
 
@@ -75,15 +75,14 @@ const studentsSchema = v.pipe(
 export const readReceived = (id: string): Received | null =>
   v.parse(v.fallback(v.nullable(receivedSchema), null), readSetting(ASSIGNMENT + id));
 
-/** The student who is at work comes first. */
+/** Returns the work of each student who has used this browser, the current student's first. */
 export const readStudents = (id: string): StudentWork[] =>
   v.parse(v.fallback(studentsSchema, []), readSetting(WORK + id));
 
-/** Returns false if the storage is full or blocked. */
+/** Both writers return false if the storage is full or blocked. */
 export const writeReceived = ({ assignment, origin }: Received): boolean =>
   writeSetting(ASSIGNMENT + assignment.id, JSON.stringify({ assignment, origin }));
 
-/** Returns false if the storage is full or blocked. */
 export const writeStudents = (id: string, students: readonly StudentWork[]): boolean =>
   writeSetting(WORK + id, JSON.stringify(students));
 

@@ -1,7 +1,4 @@
-/**
- * The assignments that this browser has received, and the students' work on them. Every change starts from what is
- * stored and is stored at once, so that two tabs do not overwrite each other.
- */
+/** Stores received assignments and students' work. Each change reads and writes storage, so tabs do not clash. */
 
 import { create } from 'zustand';
 import { type Assignment, nameKey } from '../../../course/grading/assignment.ts';
@@ -24,9 +21,9 @@ import {
 export interface Homework extends Received, StudentWork {
   /** The work of the other students who have used this browser. */
   others: readonly StudentWork[];
-  /** A learning platform names the student and keeps the work. The browser stores none of it. */
+  /** True in a learning platform (SCORM), which names the student and stores the work instead of the browser. */
   isOnPlatform: boolean;
-  /** The data that the browser has refused to store. */
+  /** Each flag is set if local storage has refused that data. */
   unsaved: { assignment: boolean; work: boolean };
 }
 
@@ -58,16 +55,8 @@ function newStudent(name = ''): StudentWork {
 
 export const idsOf = ({ id, formerIds = [] }: StudentWork): string[] => [...formerIds, id];
 
-function studentsOf({
-  id,
-  formerIds,
-  name,
-  formerNames,
-  items,
-  reached,
-  otherVersions,
-  others,
-}: Homework): StudentWork[] {
+function studentsOf(homework: Homework): StudentWork[] {
+  const { id, formerIds, name, formerNames, items, reached, otherVersions, others } = homework;
   return [{ id, formerIds, name, formerNames, items, reached, otherVersions }, ...others];
 }
 
@@ -119,7 +108,7 @@ export function receiveAssignment(assignment: Assignment, origin: string | null)
   changeStudents(assignment.id, (students) => students);
 }
 
-/** Takes over the work that a learning platform has kept. The name is then fixed, and no file has to be handed in. */
+/** Loads the work that a learning platform (SCORM) has stored. The name is then fixed, and no file is handed in. */
 export function restoreHomework(assignment: Assignment, name: string, items: Result['items']): void {
   const student = { id: `platform ${nameKey(name)}`, name, formerNames: [], items, reached: {} };
   put({ assignment, origin: null, ...student, others: [], isOnPlatform: true, unsaved: allSaved });
@@ -141,7 +130,7 @@ export function studentNamed(students: readonly StudentWork[], name: string): St
   return students.find((student) => nameKey(student.name) === nameKey(name));
 }
 
-/** Enters or corrects a student's name. They keep their work, and replace a namesake who has none. */
+/** Sets a student's name. They keep their work, and replace a student with the same name who has none. */
 export function nameStudent(assignmentId: string, studentId: string, name: string): void {
   const isOtherName = (other: string): boolean => nameKey(other) !== nameKey(name);
   const named = (student: StudentWork): StudentWork => {
@@ -160,7 +149,7 @@ export function nameStudent(assignmentId: string, studentId: string, name: strin
 /** Puts the current work aside, and continues that of the earlier student with this name or begins afresh. */
 export function switchStudent(assignmentId: string, name = ''): void {
   changeStudents(assignmentId, (students) => {
-    // An earlier release allowed namesakes, who take turns.
+    // An earlier release allowed several students with one name. They are chosen in turn.
     const next = studentNamed(students.toReversed(), name) ?? newStudent(name);
     return [next, ...students.filter((student) => student !== next && student.name !== '')];
   });

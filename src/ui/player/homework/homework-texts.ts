@@ -9,7 +9,7 @@ export function pointsText(grade: { points: number; total: number }): string {
   return total === 0 ? t`No points` : t`Points: ${points} of ${total}`;
 }
 
-/** Names the source of an assignment, and says that its content is foreign. */
+/** Says where an assignment comes from, and warns that Swarmscope has not checked its content. */
 export function originText({ origin, isOnPlatform }: Homework): string {
   if (isOnPlatform) return t`This assignment comes from your learning platform. Swarmscope has not checked it.`;
   if (origin === null) return t`Made in this browser.`;

@@ -5,14 +5,13 @@ import { hasCapability } from '../../state/capabilities.ts';
 import { openDialog, useDialog } from '../../state/dialog.ts';
 import { chooseHomework, homeworkOf, receiveAssignment, useHomework } from './homework-store.ts';
 
-/** Stores the assignment and shows it. `origin` is the host that served it, `link`, a file name, or null for the teacher's own. */
+/** Stores the assignment and shows it. `origin` is described in `ReceivedAssignment`. */
 export function openAssignment(assignment: Assignment, origin: string | null): void {
   if (!hasCapability('scenarios')) return;
   receiveAssignment(assignment, origin);
   showHomework(assignment.id);
 }
 
-/** Shows an assignment that has been received or restored. */
 export function showHomework(assignmentId: string): void {
   chooseHomework(assignmentId);
   openDialog('homework');

@@ -1,7 +1,4 @@
-/**
- * Persists the teacher's assignments in local storage. Each holds the source of every lesson, so that results are graded
- * against what was handed out, whatever happens to the course or to the teacher's own lessons.
- */
+/** Persists the teacher's assignments. Each includes its lessons' source, so grading uses what was handed out. */
 import * as v from 'valibot';
 import { create } from 'zustand';
 import { type Assignment, predictionsSchema } from '../../../course/grading/assignment.ts';
@@ -11,9 +8,9 @@ import { lessonSources } from '../store/course.ts';
 
 interface OwnAssignments {
   assignments: Assignment[];
-  /** These can be restored until they are deleted for good. */
+  /** The assignments in the trash, which can be restored. */
   deleted: Assignment[];
-  /** The ids of the assignments that students may have. */
+  /** The ids of the assignments that have been shared with students. */
   shared: string[];
   /** The browser's storage is full or blocked, so only a file outlives the page. */
   isLost: boolean;
@@ -77,7 +74,7 @@ export const markShared = (id: string): void => change(id, { isShared: true });
 export const deleteAssignment = (id: string): void => change(id, { isDeleted: true });
 export const deleteForGood = (id: string): void => write(id, undefined);
 
-/** Leaves out each source that the student's page has too. A lesson that differs from the course's keeps its source. */
+/** Returns the assignment without the Markdown of unchanged course lessons, which the student's page has too. */
 export function forSharing(assignment: Assignment): Assignment {
   const items = assignment.items.map((item) => (item.source === lessonSources.get(item.id) ? { id: item.id } : item));
   return { ...assignment, items };

@@ -1,4 +1,7 @@
-/** Connects a plain lesson that came from an address with its homework, and so with the student who practises it. */
+/**
+ * A lesson file that is opened from a URL is stored twice: as a one-item assignment, and as a user lesson for ungraded
+ * practice. These functions find one from the other.
+ */
 import type { Lesson } from '../../../course/format/lesson.ts';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import { isLessonFile } from '../../../course/grading/assignment-file.ts';
@@ -6,7 +9,7 @@ import { copyAmong, useUserLessons } from '../store/user-lessons.ts';
 import { readableItems } from './homework-items.ts';
 import { type Homework, idsOf, useHomework } from './homework-store.ts';
 
-/** Returns the one of the user's lessons that came with this homework. */
+/** Returns the user lesson that was stored with this homework. */
 export function linkedLessonOf({ assignment, origin }: Homework, own: readonly Lesson[]): Lesson | undefined {
   const lesson = origin === null || origin === 'link' ? undefined : plainLessonOf(assignment);
   return lesson && copyAmong(own, lesson);
@@ -18,13 +21,13 @@ export function homeworkOfLesson(id: string | undefined, all: readonly Homework[
   return own && all.find((homework) => linkedLessonOf(homework, [own]));
 }
 
-/** A test is not plain, because taking it for practice would show its answers. */
+/** Returns the assignment's only lesson, unless it is a test, whose answers practice would reveal. */
 export function plainLessonOf(assignment: Assignment): Lesson | undefined {
   const lesson = isLessonFile(assignment) ? readableItems(assignment)[0]?.lesson : undefined;
   return lesson?.pass === undefined ? lesson : undefined;
 }
 
-/** Returns the first id of the student at work, which outlasts the entry of their name. Null for any other lesson. */
+/** Returns the current student's first id, which survives a change of name. Null if the lesson has no homework. */
 export function practisingStudent(lessonId: string | undefined): string | null {
   const homework = homeworkOfLesson(lessonId, useHomework.getState().homework);
   return homework ? idsOf(homework)[0]! : null;

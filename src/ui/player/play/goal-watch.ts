@@ -1,4 +1,7 @@
-/** Checks the goals of the furthest step against the same snapshots and events as the rest of the page draws. */
+/**
+ * Checks the goals of the lesson's furthest step against each new snapshot, event and command. It publishes their
+ * state, and marks the step as done. A `Moment` is a position in one branch of the cluster's history.
+ */
 
 import type { Step } from '../../../course/format/lesson.ts';
 import { goalFlags } from '../../../course/goals/goal-flags.ts';
@@ -32,12 +35,12 @@ interface Watching {
 }
 
 let watching: Watching | null = null;
-/** The watch of the newest moment, which is set aside while an earlier one is shown. */
+/** The watch of the present, which is suspended while the learner looks at the past. */
 let parked: Watching | null = null;
 
 const withMoment = (snapshot: Snapshot): Watching['shown'] => ({ ...momentOf(snapshot), snapshot });
 
-/** A step is tried again only so often that its history has to remember. */
+/** The step's history keeps this many moments per goal, one for each time that the step was retried. */
 const MAX_MOMENTS = 20;
 
 const historyNow = (): StepHistory | undefined => visitOf(useLesson.getState(), useLesson.getState().reached).history;
@@ -56,7 +59,9 @@ export function watchGoals(): void {
   if (start !== snapshot) observe();
 }
 
-/** A step without goals usually looks back at the requests before it. */
+/**
+ * Publishes the step's request counts. A step without goals has none, because it usually discusses earlier requests.
+ */
 function publishRequests({ step, watch, start, shown }: Watching): void {
   const hasClients = shown.snapshot.network?.loads.some(({ ambient }) => ambient);
   showStepCount(step.goals && hasClients && precedes(start, shown) ? { ...watch.requests } : null);
@@ -79,7 +84,8 @@ function followUndo(): void {
 }
 
 export function stopWatchingGoals(): void {
-  [watching, parked] = [null, null];
+  watching = null;
+  parked = null;
   showStepCount(null);
   forgetVerdict();
 }
@@ -93,7 +99,7 @@ function newWatch({ step, start, shown }: Omit<Watching, 'watch' | 'lastEvent'>)
   return { step, watch, start, shown, lastEvent: shown.eventCount };
 }
 
-/** Returns the watch for a newly shown snapshot. That is another one if the learner has moved in time. */
+/** Returns the watch for a newly shown snapshot. After a jump in time, that is a new watch or the suspended one. */
 function watchingAt(current: Watching, snapshot: Snapshot): Watching {
   const cluster = useCluster.getState();
   const { step, start } = current;
@@ -149,7 +155,7 @@ function saveHistory({ step, watch, start: { snapshot: _, ...start }, shown }: W
   const history: StepHistory = {
     ...before,
     start,
-    // A branch from before the step's start has none of its own actions.
+    // A branch from before the step's start does not contain the actions of the step's `run`.
     openedAfter: start.eventCount === before.start.eventCount ? before.openedAfter : undefined,
     sightings: watch.sighted.map((was, index) => noted(before.sightings[index], was)),
     // Only a replay confirms the goals of a graded challenge.
@@ -158,7 +164,7 @@ function saveHistory({ step, watch, start: { snapshot: _, ...start }, shown }: W
   if (JSON.stringify(history) !== JSON.stringify(before)) updateVisit(useLesson.getState().reached, { history });
 }
 
-/** Keeps the count with which a puzzle was solved. Undoing the last of those moves opens the puzzle again. */
+/** Records how many moves a puzzle took. Undoing the last of them makes it unsolved again. */
 function noteMoves({ moves, foul, done }: StepState): void {
   if (moves === undefined || foul) return;
   const state = useLesson.getState();
@@ -168,7 +174,7 @@ function noteMoves({ moves, foul, done }: StepState): void {
     updateVisit(state.reached, { solvedIn: undefined, isDone: false, hasRunSolution: false });
 }
 
-/** Tells the picture what the goals still lack, unless that would give away a prediction, a challenge or an incident. */
+/** Flags the unmet goals in the views, unless that would give away a prediction, a challenge or an incident. */
 function publishGoalFlags(): void {
   const { snapshot } = useCluster.getState();
   const state = useLesson.getState();
@@ -180,7 +186,7 @@ function publishGoalFlags(): void {
   setGoalFlags(goalFlags(open, snapshot));
 }
 
-/** A command in the past that begins no branch, such as `cat`, counts for the newest moment too. */
+/** Returns both watches, because a read-only command in the past, such as `cat`, counts for the present too. */
 const watches = (): Set<StepWatch> => new Set([watching, parked].flatMap((one) => one?.watch ?? []));
 
 onCommandRun((host, command) => {

@@ -1,4 +1,4 @@
-/** The state of an incident: its fault is hidden until the learner names the cause, and fixing it earns points. */
+/** Runs an incident (a troubleshooting exercise): hides its fault until it is diagnosed, and scores the repair. */
 
 import { t } from '@lingui/core/macro';
 import { type CauseId, causes } from '../../../course/incidents/causes.ts';
@@ -75,7 +75,7 @@ async function revealCause(lesson: Incident): Promise<boolean> {
   return true;
 }
 
-/** Names the cause for the learner, who then earns no points. */
+/** Reveals the cause to a learner who gives up, and who then earns no points. */
 export async function showCause(lesson: Incident): Promise<boolean> {
   await recordUnsolved();
   const state = useLesson.getState();
@@ -127,10 +127,10 @@ async function recordFix(): Promise<void> {
   noteFix({ began: before.now, changes: changesBetween(before, after, events), after });
 }
 
-/** Restarting a step goes back to the last event before it, which can be a moment before the report. */
+/** Restarting a step rewinds to the last event before it, which can be this long before the incident began. */
 const RESTART_MARGIN: Micros = 2_000_000;
 
-/** Returns true if the shown cluster does not descend from the one that was reported. */
+/** Returns true if the learner has gone back to before the incident began, or is on a branch from there. */
 function isRewound({ now, eventCount }: Inventory): boolean {
   const { snapshot, branches, branch } = useCluster.getState();
   const originOf = (id: number): BranchView['from'] | undefined => branches.find((one) => one.id === id)?.from;
@@ -160,7 +160,7 @@ function noteHelp(state: LessonState): void {
   if (state.wasSolutionShown && !attempt.wasShown) forfeitPoints();
 }
 
-/** An assignment has one attempt, so its wrong guesses and its help outlast the cluster. */
+/** Returns the attempt to start with. In an assignment, earlier wrong guesses and hints still count. */
 function attemptToBegin({ lesson, assigned }: LessonState): Attempt {
   if (!assigned || !lesson || !isIncident(lesson)) return newAttempt;
   const { guesses = [], work } = resultOf(assigned);

@@ -1,4 +1,4 @@
-/** The learner's attempt at an incident. It is saved with the cluster, so that a reload neither refunds hints nor loses the review. */
+/** Stores the attempt at an incident (a troubleshooting exercise). It is autosaved, so a reload refunds no hint. */
 import { create } from 'zustand';
 import type { CauseId } from '../../../course/incidents/causes.ts';
 import type { FixRecord } from '../../../course/incidents/review.ts';
@@ -12,11 +12,11 @@ export interface Attempt {
   wasShown: boolean;
   /** The simulated time that the diagnosis took. Sessions of earlier versions do not have it. */
   diagnosisSeconds: number | null;
-  /** The cluster at the time of the report. Sessions of earlier versions do not have it. */
+  /** The cluster when the incident began. Sessions of earlier versions do not have it. */
   before: Inventory | null;
   /** What the learner changed, once the repair is over. */
   fix: FixRecord | null;
-  /** The outcome of a fixed incident. `wasRewound` means that the learner went back to a time before the report. */
+  /** The outcome once it is fixed. `wasRewound` means that the learner went back to before the incident. */
   result: { seconds: number; points: number; wasRewound: boolean } | null;
 }
 

@@ -1,4 +1,4 @@
-/** Keeps a copy of the files that the learner writes in a lesson, and returns them whenever it has replaced them or its cluster. */
+/** Backs up the learner's files on the hosts, and restores them after a lesson has replaced them or its cluster. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { SavedFile } from '../../../protocol/autosave.ts';
@@ -9,7 +9,7 @@ import { useLesson } from '../store/lesson-store.ts';
 import { type FileOwner, isSameOwner, latestFiles, readFiles, writeFiles } from '../store/stored-files.ts';
 
 interface KeptFiles {
-  /** The `host:path` of each file that could not return to its place. */
+  /** The `host:path` of each file that was restored to another path than its own. */
   moved: readonly string[];
   failure: string | null;
 }
@@ -18,25 +18,28 @@ const nothing: KeptFiles = { moved: [], failure: null };
 
 export const useKeptFiles = create<KeptFiles>()(() => nothing);
 
-/** A closed tab leaves the changes of at most this time to the autosave alone. */
+/** The files are backed up at this interval. Later changes are only in the autosave. */
 const COPY_MS = 1000;
 
 interface Copy {
   owner: FileOwner;
-  /** The learner's files, the newest first, once the listings under way have arrived. */
+  /** The learner's files, newest first. It resolves when the pending listings have arrived. */
   files: Promise<SavedFile[]>;
   /** The files that the lesson itself has written while it built the cluster. */
   given: Promise<SavedFile[]>;
   /** The furthest step, and the one that was stored with the files. */
   step: number;
   storedStep: number;
-  /** The cluster from before the lesson, which neither gives nor gets files. */
+  /** The `sessionNumber` of the cluster from before the lesson, whose files are neither backed up nor restored. */
   foreignSession: number | null;
-  /** Set while the cluster may lack some of the files. It names the cluster that they come from. */
+  /**
+   * Set while a restore is pending. `session` is the cluster that the files come from. With `isAfresh`, they must not
+   * return to their own paths. `lacksRoom` means that local storage could not hold them.
+   */
   held: { session: number | null; isAfresh: boolean; lacksRoom?: boolean } | null;
 }
 
-/** It outlasts its lesson for as long as the cluster does. */
+/** The current backup. It outlasts its lesson for as long as the cluster does. */
 let current: Copy | null = null;
 
 const session = (): number => useCluster.getState().sessionNumber;
@@ -58,7 +61,7 @@ export function noteGivenFiles(): void {
   if (current) current.given = listFiles().then((files) => files ?? []);
 }
 
-/** Brings the copy up to date, and stores it. */
+/** Updates the backup from the hosts, and stores it. */
 export async function copyFiles(): Promise<void> {
   const copy = current;
   if (!copy || copy.foreignSession === session() || isLoadingCluster() || useLesson.getState().busy === 'beginning')
@@ -84,7 +87,7 @@ export async function copyFiles(): Promise<void> {
   await copy.files;
 }
 
-/** Turns to the files of a lesson that is about to open at a step. If that is a step back, they will stay out of its way. */
+/** Loads the backup of a lesson that is about to open. If it opens at an earlier step, files go to other paths. */
 export function openFiles(owner: FileOwner, step: number, cluster: 'new' | 'repeated' | 'restored'): void {
   void copyFiles();
   const same = current && isSameOwner(current.owner, owner) ? current : null;
@@ -108,7 +111,7 @@ export function openFiles(owner: FileOwner, step: number, cluster: 'new' | 'repe
   useKeptFiles.setState(nothing);
 }
 
-/** Runs an action and returns the files afterwards. If another action interrupts it, that one returns them. */
+/** Runs an action, and then restores the files. If another action interrupts it, that one restores them. */
 export async function keepingFiles(action: () => Promise<unknown>): Promise<void> {
   useKeptFiles.setState(nothing);
   void copyFiles();
@@ -138,7 +141,7 @@ export async function returnFiles(): Promise<void> {
   void copyFiles();
 }
 
-/** The cluster is no longer the lesson's. The stored copy stays. */
+/** Stops backing up, because the cluster is no longer the lesson's. The stored backup stays. */
 export function closeFiles(): void {
   current = null;
 }

@@ -1,4 +1,4 @@
-/** Connects the lesson with the page's activity: saves its position with its cluster, and runs it from such a record. */
+/** Starts or resumes a lesson or homework when a link, a reload or Back makes it the page's activity. */
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
@@ -19,7 +19,7 @@ import { beginLesson, resumeLesson } from './lesson-state.ts';
 import { openAsked } from './open-lesson.ts';
 import { itemToResume, takeItem } from './take-item.ts';
 
-/** `view` was saved with the cluster that is shown. Without it, the lesson builds its cluster. */
+/** `view` is the page state that was autosaved with the shown cluster. If it is null, the lesson builds a cluster. */
 export async function runLesson(
   activity: ActivityOf<'lesson' | 'homework'>,
   view: SavedView | null,
@@ -44,7 +44,7 @@ export async function runLesson(
   await leaveActivity({ isFailure: true });
 }
 
-/** An address leads to the assignment, and only the student's own entry of the browser's history into an item. */
+/** Opens the item if the browser's history names it for this student. A URL opens only the list of items. */
 async function openHomework({ assignment, student, item }: ActivityOf<'homework'>): Promise<void> {
   const homework = homeworkOf(useHomework.getState(), assignment);
   const standing = homework && homework.id === student && standingOf(homework).items.find(({ id }) => id === item);
@@ -57,7 +57,7 @@ async function openHomework({ assignment, student, item }: ActivityOf<'homework'
 
 const reviewSchema = v.object({ branch: v.number(), wasPlaying: v.boolean() });
 
-/** If the lesson is gone, or belongs to another student or attempt, its cluster stays for free play. */
+/** Resumes a saved lesson. If it is gone, or is another student's or attempt's, its cluster stays for free play. */
 async function resume(view: SavedView, signal: AbortSignal): Promise<void> {
   const { attempt, drift, history, histories, shownStep, review, skipped } = view;
   const step = typeof view.step === 'number' ? view.step : 0;

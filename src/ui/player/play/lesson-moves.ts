@@ -1,4 +1,7 @@
-/** Carries out the actions of a lesson: its setup out of sight, and everything else as the learner would. */
+/**
+ * Performs a lesson's actions (`Move`): commands, faults, waits and changes of the client rate. The setup runs
+ * silently. Everything else is typed into the terminal, as the learner would do it.
+ */
 
 import { t } from '@lingui/core/macro';
 import { resolveFault } from '../../../course/format/fault-text.ts';
@@ -15,7 +18,7 @@ import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onTerminalOutput, send } from '../../state/worker-client.ts';
 import { slicesOf } from './time-slices.ts';
 
-/** Asks the worker, because the page's snapshot lags behind its replies. */
+/** Fetches the snapshot from the worker, because the page's own lags behind the worker's replies. */
 export async function latestSnapshot(): Promise<Snapshot> {
   return (await call({ call: 'snapshot' })).snapshot;
 }
@@ -70,7 +73,7 @@ export async function skipTime(seconds: number): Promise<void> {
   }
 }
 
-/** How an action has ended: a command's end, or whether any other action was possible. */
+/** How a command has ended. Any other action is `done` or `refused`. */
 export type Outcome = CommandEnd | 'done';
 
 export function failureOf(status: Outcome | 'new' | 'running'): string | null {
@@ -82,10 +85,10 @@ export function failureOf(status: Outcome | 'new' | 'running'): string | null {
 /** Such a command has succeeded when its host goes off. */
 const POWERS_OFF = /\b(reboot|poweroff|halt|shutdown)\b/;
 
-/** Such a command prints only a name, and its effect is in the picture. */
+/** A detached command prints only a name, and the views show its effect. */
 const DETACHED = /^docker (service|stack) [^;|&]* (-d|--detach)( [^;|&]*)?$/;
 
-/** Carries out one action, whose roles have been resolved, and resolves when it has ended. */
+/** Performs one action, whose host placeholders have been resolved. Resolves when it has ended. */
 export async function perform(move: Move): Promise<Outcome> {
   if (move.kind === 'command') return runInTerminal(move.host, await withTokens(move.command));
   if (move.kind !== 'fault') {
@@ -109,7 +112,7 @@ export async function perform(move: Move): Promise<Outcome> {
 export async function runInTerminal(host: string, command: string): Promise<Outcome> {
   // The step's page stays in sight where there is room for both.
   if (useDock.getState().tab === 'browser') setSideBySide(true);
-  // On a phone, the terminal would take half of the picture.
+  // On a phone, the terminal would cover half of the view.
   const isQuiet = isPhoneNow() && DETACHED.test(command);
   if (isQuiet) setTerminalHost(host);
   else showTerminal(host);
@@ -128,7 +131,7 @@ export function interruptHosts(moves: readonly Move[]): void {
   for (const host of hosts) send({ type: 'terminal-interrupt', host });
 }
 
-/** Carries out actions in order, each after the previous command has finished. `pauseMs` precedes each move of a hold. */
+/** Performs actions one after the other. While Raft messages are held, it waits `pauseMs` before each fault. */
 export async function performAll(moves: readonly Move[], signal: AbortSignal, pauseMs = 0): Promise<void> {
   for (const [index, move] of moves.entries()) {
     const isHeld = move.kind === 'fault' && (await latestSnapshot()).raftHold;

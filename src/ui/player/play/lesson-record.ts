@@ -1,7 +1,4 @@
-/**
- * Records the learner's answers, the help that they use, and the lessons that they complete. Each is saved at once, so
- * that neither a reload nor opening a test again takes it back.
- */
+/** Records answers, hints and completed lessons. Each is saved at once, so that a reload cannot take it back. */
 
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { addWork, countHelp, isRight, type StepWork, scoreOf } from '../../../course/grading/score.ts';
@@ -26,7 +23,7 @@ import { type LessonResult, missedAfter, savedWork } from '../store/results.ts';
 
 const get = useLesson.getState;
 
-/** An incident keeps its own account, and each has another id. The work on an assignment is not part of the progress. */
+/** Returns true if the results go into the course progress. Incidents and assignments store theirs elsewhere. */
 const hasResults = (lesson: Lesson | null): lesson is Lesson =>
   lesson !== null && !('causes' in lesson) && !get().assigned;
 
@@ -43,7 +40,7 @@ export function answerWith(answer: readonly number[]): void {
   if (hasResults(state.lesson)) noteAnswer(askedQuestion(state), isRight(predict, answer));
 }
 
-/** Keeps the list of missed questions, for an answer in a lesson or in the review. */
+/** Updates the list of missed questions after an answer in a lesson or in the review. */
 export function noteAnswer(question: AskedQuestion, wasRight: boolean): void {
   saveProgress({ missed: missedAfter(get().progress.missed ?? [], question, wasRight) });
 }
@@ -59,7 +56,7 @@ export function noteSolutionShown(): void {
   noteWork(get().stepIndex, { shown: true });
 }
 
-/** A test is done only if it was passed, and a lesson only if no step was skipped. A later attempt that fails takes nothing away. */
+/** Marks a lesson as done, unless a step was skipped or a test failed. A later failure does not revoke that. */
 export function noteCompletion(lesson: Lesson): void {
   const { progress, work, assigned, skipped } = get();
   if (assigned || skipped.length > 0) return;
@@ -102,7 +99,7 @@ function updateResult(change: (result: LessonResult) => Partial<LessonResult>): 
   saveProgress({ results: { ...progress.results, [lesson.id]: { ...result, ...change(result) } } });
 }
 
-/** A lesson without attempts of its own starts afresh if the learner asks for that. In any other case the saved work continues. */
+/** Loads the saved answers and hints, or begins a new attempt if the learner starts over. */
 function loadWork(lesson: Lesson, state: LessonState): void {
   const result = state.progress.results?.[lesson.id];
   const isNewAttempt = lesson.attempt !== undefined && state.busy === 'beginning' && state.stepIndex === 0;

@@ -1,4 +1,8 @@
-/** Begins and leaves lessons, and moves between their steps. */
+/**
+ * Controls the running lesson: begins, resumes and ends it, moves between its steps, and builds the cluster that a step
+ * expects. Its state is in `lesson-store.ts`. A step's opening is the actions of its `run`, a visit is the learner's
+ * progress in a step, and a story is the caption's narration of what an action has caused.
+ */
 
 import { readDrift } from '../../../course/dead-ends/drift.ts';
 import { completingStep, type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
@@ -86,7 +90,7 @@ const shownEventCount = (): number => useCluster.getState().snapshot?.eventCount
 
 let job = new AbortController();
 
-/** Ends the lesson's running job, and runs another. That ends with the next one, or with the activity. */
+/** Aborts the lesson's running job, and starts `work`. The next job, or the end of the activity, aborts it in turn. */
 function runJob<Value>(work: (signal: AbortSignal) => Promise<Value>): Promise<Value | undefined> {
   job.abort();
   job = new AbortController();
@@ -116,7 +120,7 @@ export function beginLesson(lesson: Lesson, beginning: Beginning = { startsOver:
   return asScripted(() => keepingFiles(() => runJob(begin)));
 }
 
-/** Lets the lesson live and end with the current activity. */
+/** Keeps the lesson saved during the current activity, and ends the lesson when the activity ends. */
 function joinActivity(): void {
   keepSavingLesson();
   atActivityEnd((isClusterGone) => {
@@ -146,7 +150,7 @@ async function beginInNewCluster(lesson: Lesson, index: number, signal: AbortSig
   if (starts) await showStep(index);
 }
 
-/** The earlier steps get their places in this cluster, and their buttons name the hosts that had the roles there. */
+/** Records where each replayed step began, so that Back can show it and its `{{leader}}` can be resolved. */
 function noteNewCluster(starts: readonly Snapshot[]): void {
   noteGivenFiles();
   // Any cluster but the lesson's first carries on the learner's work.
@@ -154,7 +158,7 @@ function noteNewCluster(starts: readonly Snapshot[]): void {
   for (const [index, start] of starts.entries()) updateVisit(index, { start, history: historyFrom(start) });
 }
 
-/** Goes to any step outside graded work. One that the learner has not done gets its cluster from the solutions before it. */
+/** Goes to any step, except in graded work. For an unvisited one, the earlier steps' solutions build the cluster. */
 export const goToStep = (index: number): void => void outsideStory(() => jumpToStep(index));
 
 function jumpToStep(index: number): void {
@@ -176,13 +180,10 @@ function jumpToStep(index: number): void {
   });
 }
 
-/**
- * Builds the cluster anew, as the furthest step expects it, and begins that step again. The learner's answers, hints and
- * score stay, and so do their files.
- */
+/** Rebuilds the cluster and restarts the furthest step. The learner's answers, hints, score and files stay. */
 export const restoreCluster = (): Promise<void> => keepingFiles(() => runJob((signal) => rebuildStep('asked', signal)));
 
-/** Returns false if the cluster could not be built. */
+/** Rebuilds the cluster for the furthest step, and restarts that step. Returns false if it could not be built. */
 async function rebuildStep(reason: RestoreReason, signal: AbortSignal): Promise<boolean> {
   const { lesson, reached } = get();
   if (!lesson) return false;
@@ -213,8 +214,8 @@ function stopWatching(): void {
 }
 
 /**
- * Replaces the cluster by the one that a step begins with. Returns the cluster at the start of each step that was played
- * for that, or null if a graded challenge could not be prepared.
+ * Replaces the cluster by the one that a step begins with. Returns the cluster at the start of each step that was
+ * played for that, or null if a graded challenge could not be prepared.
  */
 async function buildCluster(lesson: Lesson, index: number, signal: AbortSignal): Promise<Snapshot[] | null> {
   const challenge = challengeAt(get(), index);
@@ -230,7 +231,7 @@ async function buildCluster(lesson: Lesson, index: number, signal: AbortSignal):
   }
 }
 
-/** Loads the lesson's cluster, and plays its setup and the first `steps` steps. Returns the cluster at each one's start. */
+/** Loads the lesson's cluster, and plays its setup and first `steps` steps. Returns the snapshot before each. */
 async function playUpTo(lesson: Lesson, steps: number, signal: AbortSignal): Promise<Snapshot[]> {
   const starts: Snapshot[] = [];
   await unlessAborted(signal, loadLessonCluster(lesson, signal));
@@ -243,7 +244,9 @@ async function playUpTo(lesson: Lesson, steps: number, signal: AbortSignal): Pro
   return starts;
 }
 
-/** If the lesson's saved session cannot be opened, the page shows the reason, and the lesson can still be read beside the default scenario. */
+/**
+ * Loads the lesson's saved session or scenario. If the session fails to open, the page says why and loads the scenario.
+ */
 async function loadLessonCluster({ start, moment }: Lesson, signal: AbortSignal): Promise<void> {
   if (moment !== undefined) {
     if (await unlessAborted(signal, openSession({ link: moment }))) return;
@@ -261,7 +264,7 @@ export interface SavedPosition extends Pick<LessonState, 'review' | 'skipped'> {
   histories: Readonly<Record<number, unknown>>;
 }
 
-/** Returns the saved steps that began at a moment of this cluster. After a change of the engine, they may not. */
+/** Restores the saved visits, except those whose start is not in this cluster's history, as after an engine change. */
 async function savedVisits(
   histories: SavedPosition['histories'],
   reached: number,
@@ -299,7 +302,7 @@ export async function resumeLesson(
   openFiles({ lesson: lesson.id, student: assigned?.student ?? practisingStudent(lesson.id) }, index, 'restored');
   replaceLesson({ ...notStarted, lesson, assigned, stepIndex, reached: index, review, skipped });
   for (const [step, visit] of visits) updateVisit(step, visit);
-  // The cluster may have been saved while it was waiting for them.
+  // The cluster may have been saved before the learner's files were restored.
   void asScripted(returnFiles);
   hideFault();
   const isLost = lesson.steps[index]?.puzzle && !own;
@@ -386,7 +389,7 @@ async function showStep(index: number): Promise<void> {
 /** Remembers the step at which the lesson continues: the first that was skipped, or else the furthest. */
 function noteProgress({ id }: Lesson, index: number): void {
   const { lesson, progress, assigned, skipped, startsOver } = get();
-  // A puzzle on the side must not take the learner's place in the course.
+  // An optional puzzle must not change where the learner continues the course.
   if (isIncident(lesson!) || isPuzzle(id) || assigned) return;
   const earlier =
     (index > 0 || !startsOver) && !isGraded(get()) ? stepToContinue(id, lesson!.steps.length, progress) : 0;
@@ -411,7 +414,7 @@ function startVisit(index: number, saved?: Partial<Visit>): void {
   noteStory();
 }
 
-/** Runs the step's own actions, and then lets time pass as the step asks. */
+/** Performs the actions of the step's `run`, and then lets time pass as the step asks. */
 async function playOpening(signal: AbortSignal): Promise<void> {
   const step = stepOf(get());
   if (!step) return;
@@ -427,7 +430,7 @@ async function playOpening(signal: AbortSignal): Promise<void> {
   followEarlierRequest();
 }
 
-/** Undo stops after the step's own actions. */
+/** Records the last event of the step's `run`, beyond which Undo must not go. */
 async function noteOpened(): Promise<void> {
   const { reached } = get();
   const { eventCount } = await call({ call: 'moment' });
@@ -474,8 +477,8 @@ function openNextStep(): void {
 }
 
 /**
- * Returns the cluster to the start of the step. The failed attempt stays behind on its own branch. If the step cannot be
- * solved from there either, the cluster is restored. A graded challenge is prepared again.
+ * Returns the cluster to the start of the step. The failed attempt stays behind on its own branch. If the step cannot
+ * be solved from there either, the cluster is restored. A graded challenge is prepared again.
  */
 export const beginStepAgain = (): Promise<void> => outsideStory(() => keepingFiles(() => runJob(rewindStep)));
 

@@ -1,4 +1,4 @@
-/** What is in the way of the furthest step, and what was done about it. */
+/** Stores the obstacle (a change to the cluster that makes the current step unsolvable) for the lesson's notice. */
 import { create } from 'zustand';
 import type { Drift } from '../../../course/dead-ends/drift.ts';
 import type { Obstacle } from '../../../course/dead-ends/obstacle.ts';
@@ -12,7 +12,7 @@ export interface ObstacleState {
   differs: boolean;
   /** Set from when the cluster is being restored until the learner goes on or restarts the step. */
   restored: RestoreReason | null;
-  /** The drift at the start of each step that was opened. It is saved with the lesson. */
+  /** The expected and the observed cluster state at the start of each opened step. It is saved with the lesson. */
   drifts: Readonly<Record<number, Drift>>;
 }
 
@@ -29,7 +29,7 @@ export const setRestored = (restored: RestoreReason | null): void => useObstacle
 export const forgetObstacles = (): void =>
   useObstacle.setState({ obstacle: null, differs: false, restored: null, drifts: {} });
 
-/** A step begins without a notice. */
+/** Records the drift with which a step begins, and clears the notice. */
 export function noteStartingDrift(index: number, drift: Drift): void {
   useObstacle.setState(({ drifts }) => ({ obstacle: null, restored: null, drifts: { ...drifts, [index]: drift } }));
 }

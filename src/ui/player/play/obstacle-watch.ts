@@ -1,7 +1,7 @@
 /**
- * Raises the notice of a dead end. That takes two things: the cluster differs from what the lesson expects, and the step's
- * solution, tried on a copy, no longer works. So harmless exploring raises none. A notice waits until the action has settled,
- * and then stays for as long as it is true.
+ * Detects that the learner has made the current step unsolvable, and shows a notice. Two things must hold: the cluster
+ * has drifted from what the lesson expects, and a rehearsal of the solution on a copy fails. So harmless exploring
+ * shows none. The notice waits until the last action has settled, and stays for as long as it is true.
  */
 
 import { DriftWatch, initialDrift } from '../../../course/dead-ends/drift.ts';
@@ -20,7 +20,7 @@ interface Watching {
   watch: DriftWatch;
   /** The step was done at the previous snapshot, and the action that completed it had settled. */
   wasDone: boolean;
-  /** The situation of the latest rehearsal, and whether the solution failed in it. */
+  /** The cluster state of the latest rehearsal, as JSON, and whether the solution failed in it. */
   rehearsed: { situation: string; fails: boolean } | null;
   isRehearsing: boolean;
 }
@@ -36,7 +36,7 @@ export function stopWatchingObstacles(): void {
   forgetObstacles();
 }
 
-/** A step that begins again takes up the drift that it first began with. */
+/** Starts watching a step. A restarted step reuses the drift with which it first began. */
 export function watchObstacles(lesson: Lesson, index: number, start: Snapshot): void {
   const step = lesson.steps[index];
   if (!step || isIncident(lesson)) return;
@@ -59,7 +59,7 @@ function observe(): void {
   publish();
 }
 
-/** The expectation has taken over what the learner did, and cannot go back in time. So it begins again. */
+/** Restarts the watch after Undo, because its expected state includes the learner's actions and cannot be rewound. */
 function followUndo(): void {
   const state = useLesson.getState();
   const { start } = visitOf(state, state.reached);
@@ -79,7 +79,7 @@ function publish(): void {
   if (differs !== known.differs) setDiffers(differs);
 }
 
-/** Also starts a rehearsal if the latest is out of date. Its verdict holds until the next has one. */
+/** Returns the obstacle according to the latest rehearsal, and starts a new rehearsal if that one is out of date. */
 function currentObstacle(): ReturnType<typeof obstacleOf> {
   const cluster = useCluster.getState();
   const state = useLesson.getState();

@@ -30,8 +30,8 @@ export async function continueLesson(id: string): Promise<void> {
 }
 
 /**
- * Resumes the learner's work on a lesson, or else builds the cluster of the step to which they have got. `step` asks for
- * another one, except in graded work. Only with `repeats` does a finished lesson lose its answers.
+ * Resumes the learner's work on a lesson, or else builds the cluster of the step to which they have got. `step` asks
+ * for another one, except in graded work. Only with `repeats` does a finished lesson lose its answers.
  */
 export function openAsked(lesson: Lesson, asked: { step?: number; repeats?: boolean }): Promise<void> {
   return duringActivity(async (signal) => {
@@ -57,7 +57,7 @@ export function openAsked(lesson: Lesson, asked: { step?: number; repeats?: bool
   });
 }
 
-/** An attempt skips no step whose points are still to be earned. */
+/** Returns the step at which to continue. A graded attempt skips no step whose points are still to be earned. */
 function earnedStep(lesson: Lesson): number {
   const { progress } = useLesson.getState();
   const { id, attempt, steps } = lesson;

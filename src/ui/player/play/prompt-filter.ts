@@ -1,4 +1,4 @@
-/** Removes from a terminal's output what stands at its prompt, because that is the learner's text and no command's answer. */
+/** Strips the prompt and the typed text from terminal output, so that goals match only what commands print. */
 
 /** Bracketed paste is turned on for a prompt, which begins with the user's name in green. */
 const PROMPT_BEGINS = ['\x1b[?2004h', '\x1b[1;32mdocker@'];
@@ -13,7 +13,7 @@ export class PromptFilter {
   /** The hosts whose terminals are not at a prompt. */
   readonly #printing = new Set<string>();
 
-  /** Must get all of a host's output, in order. */
+  /** Returns the part of `output` that commands have printed. It must get all of a host's output, in order. */
   filter(host: string, output: string): string {
     let kept = '';
     for (const piece of output.split(MARKS)) {

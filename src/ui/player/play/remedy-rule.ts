@@ -1,4 +1,4 @@
-/** Decides when a remedy in the problem list or in Why would do the learner's task for them. */
+/** Decides when to hide suggested fixes (remedies) and search results that would solve the learner's task. */
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { isChapterTest } from '../../../course/outline.ts';
 import { isGraded, type LessonState, visitOf } from '../store/lesson-store.ts';
@@ -12,7 +12,7 @@ export function hidesRemedies(state: LessonState): boolean {
   return (step.kind === 'challenge' || isIncident(lesson)) && !visitOf(state, reached).isDone;
 }
 
-/** Homework can be any lesson, and the search has the answers to its questions. */
+/** Returns true during graded work, because the search would find the answers to its questions. */
 export function hidesAnswers(state: LessonState): boolean {
   const { lesson, reached } = state;
   if (!lesson || !isGraded(state)) return false;

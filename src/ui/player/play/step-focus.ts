@@ -1,4 +1,4 @@
-/** Keeps out of the learner's way what the current step does not need: layers, controls and the recaps of earlier steps. */
+/** Hides the layers, controls and recaps that the lesson's step does not need, and limits how far Undo goes. */
 
 import { movesOf } from '../../../course/format/lesson.ts';
 import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
@@ -22,10 +22,10 @@ import { type LessonState, stepOf, useLesson, visitOf } from '../store/lesson-st
 import { placeOf } from './step-places.ts';
 import { viewOf } from './step-settings.ts';
 
-/** The learner has typed a command of their own in this lesson, and its effect can be in any layer, or a node that is off. */
+/** The learner has typed a command that the lesson does not expect, whose effect may be in a hidden layer. */
 let hasExplored = false;
 
-/** In this step, the learner has typed a command of their own, or one that has led to trouble which the text does not explain. */
+/** Whether the learner has typed an unexpected command in this step, and whether a problem has followed it. */
 let detour: 'none' | 'harmless' | 'trouble' = 'none';
 
 function partsToHide(): PagePart[] {
@@ -48,7 +48,7 @@ function partsToHide(): PagePart[] {
   return hidden.filter((part) => !revealed.includes(part));
 }
 
-/** A word with a placeholder, such as `{{leader}}`, stands for any word. */
+/** Compares a typed command with the lesson's. A placeholder, such as `{{leader}}`, matches any word. */
 function isInstance(typed: string, foreseen: string): boolean {
   const [words, expected] = [typed.trim().split(/\s+/), foreseen.split(/\s+/)];
   return words.length === expected.length && expected.every((word, at) => word.includes('{{') || word === words[at]);
@@ -78,7 +78,7 @@ function hideParts(): void {
   noteStepBegan(speaksFreely ? null : (visitOf(state, state.reached).start?.now ?? 0));
 }
 
-/** Outside a lesson, a scene may hide parts of its own. */
+/** Does nothing outside a lesson, because a talk's scene may hide parts of its own. */
 function refresh(): void {
   if (useLesson.getState().lesson) hideParts();
 }
@@ -89,7 +89,7 @@ function dismissEarlierRecaps(): void {
   if (start) dismissRecaps(start.eventCount);
 }
 
-/** Only the learner's own actions can be undone: those in the furthest step, or what they have tried in an earlier one. */
+/** Returns the event beyond which Undo must not go. Only the learner's own actions in the shown step can be undone. */
 function undoFloorOf(state: LessonState): number {
   const { lesson, busy, review, stepIndex, reached } = state;
   if (!lesson) return 0;
@@ -108,7 +108,7 @@ function noteUndoFloor(): void {
   limitUndo(undoFloor, setupEnd);
 }
 
-/** Follows the lesson from now on. */
+/** Subscribes to the stores. It is called once. */
 export function startStepFocus(): void {
   useLesson.subscribe((state, before) => {
     if (state.lesson !== before.lesson || state.busy === 'beginning') hasExplored = false;

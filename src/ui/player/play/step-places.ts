@@ -1,6 +1,6 @@
 /**
- * Makes each step a place in the cluster's history. An earlier step shows the moment at which the next one began. Whatever
- * the learner tries there happens on another branch, and the furthest step returns to its own.
+ * Lets the learner review an earlier step by rewinding the cluster to the end of that step. Whatever they try there
+ * happens on another branch, and going to the furthest step returns to the original branch.
  */
 
 import { lookAt, showBranch } from '../../actions/time-control.ts';
@@ -15,12 +15,12 @@ import { holdTime, playUnlessHeld } from './step-scene.ts';
 
 const get = useLesson.getState;
 
-/** Returns the moment at which an earlier step ended. Graded work has none, because going back in time can cost its points. */
+/** Returns when an earlier step ended. Null in graded work, because going back in time can cost points. */
 export function placeOf(state: LessonState, index = state.stepIndex): Moment | null {
   return index < state.reached && !isGraded(state) ? (state.visits[index + 1]?.history?.start ?? null) : null;
 }
 
-/** Shows the cluster of the step that is open. */
+/** Seeks to the end of the shown step, or back to the present if it is the furthest one. */
 export async function showPlace(signal: AbortSignal): Promise<void> {
   const place = placeOf(get());
   if (!place && !get().review) return;

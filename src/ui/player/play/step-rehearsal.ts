@@ -1,4 +1,4 @@
-/** Asks the worker whether actions would complete the furthest step from here. The learner's cluster stays as it is. */
+/** Asks the worker whether actions would complete the furthest step. It tries them on a copy of the cluster. */
 import { remainingChecks } from '../../../course/dead-ends/remaining-checks.ts';
 import { writeMove } from '../../../course/format/markdown/write-markdown.ts';
 import { type Move, resolveHostPlaceholders } from '../../../course/format/move.ts';

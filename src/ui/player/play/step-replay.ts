@@ -1,4 +1,4 @@
-/** Plays a step that the learner has already done, so that a lesson can continue after it. */
+/** Silently plays a step's solution, to build the cluster that a later step expects. */
 
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';

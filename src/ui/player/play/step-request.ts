@@ -1,4 +1,7 @@
-/** Follows the request of a step with `follow`, and ends any followed request or replay before the lesson acts. */
+/**
+ * Starts following a request (showing its path hop by hop, as a "story") in steps that have `follow`. It also ends any
+ * followed request or replay before the lesson acts on the cluster.
+ */
 
 import { explainsEarlierRequest, requestToFollow } from '../../../course/steps/request-to-follow.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -13,15 +16,15 @@ import { awaitsAnswer, stepOf, useLesson, visitOf } from '../store/lesson-store.
 
 const get = useLesson.getState;
 
-/** A request from `since` on is to be followed, once the command on `host` has ended. */
+/** Set while a request sent at `since` or later is to be followed, once the command on `host` has ended. */
 let due: { host: string | null; since: Micros } | null = null;
 /** Set from the call to follow until the worker has answered it. */
 let opening: Promise<unknown> | null = null;
 let isLeaving = false;
 
 /**
- * Runs an action that reads or changes the cluster. A story shows earlier snapshots, so it ends first. A second click in
- * that time is dropped, because it was aimed at the same step.
+ * Ends any followed request or replay, which shows earlier snapshots, and then runs the action. A second call during
+ * that wait is dropped, because it was aimed at the same step.
  */
 export async function outsideStory(action: () => unknown): Promise<void> {
   due = null;
@@ -44,7 +47,7 @@ export function isAboutToFollow(): boolean {
   return opening !== null || isOpeningStory() || (due !== null && useCluster.getState().actions.runningSince === null);
 }
 
-/** Called when the cluster of the step that is open is shown. */
+/** Follows the request of an earlier step, if the shown step explains it. Call it once the step's cluster is shown. */
 export function followEarlierRequest(): void {
   const step = stepOf(get());
   if (!step?.follow || !explainsEarlierRequest(step)) return;
@@ -52,7 +55,7 @@ export function followEarlierRequest(): void {
   check();
 }
 
-/** Once the goals are met, typing is quick again, and the caption offers to follow. */
+/** Schedules following a command's request. Once the goals are met, the caption only offers to follow. */
 function noteCommand(host: string): void {
   const state = get();
   const step = stepOf(state);
@@ -65,7 +68,7 @@ function noteCommand(host: string): void {
     step?.follow && !explainsEarlierRequest(step) && !isSolved && state.busy !== 'beginning' ? { host, since } : null;
 }
 
-/** The story would give an open question's answer away, and would hold up the lesson's own actions. */
+/** Follows the pending request, unless that would answer an open question or hold up the lesson's own actions. */
 function check(): void {
   if (due && !get().busy && !awaitsAnswer(get())) void duringActivity(followIfEnded);
 }

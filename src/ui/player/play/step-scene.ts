@@ -1,4 +1,4 @@
-/** Arranges the page for a step: its view, panels, spotlight and time. */
+/** Applies a step's settings to the page (view, panels, spotlight), and pauses or plays time as the step asks. */
 
 import type { Step } from '../../../course/format/lesson.ts';
 import { setStepByStep } from '../../actions/step-by-step.ts';
@@ -25,7 +25,7 @@ let isStepping = false;
 export function showScene(settings: StepSettings): void {
   const { view, url, spotlight } = settings;
   const cluster = useCluster.getState();
-  // The inspector takes room from a picture that the step is about to explain.
+  // The inspector would cover part of the view that the step is about to explain.
   if (cluster.view !== view || spotlight.length > 0) cluster.select(null);
   cluster.setView(view);
   spotlightStep(spotlight);
@@ -35,7 +35,7 @@ export function showScene(settings: StepSettings): void {
   if (url !== null) requestBrowserPage(url);
 }
 
-/** Lets time run, story step by story step if the lesson's step asks for that. */
+/** Lets time run. With `steps`, it pauses at each new caption. */
 export function runTime(time: Step['time']): void {
   setStepping(time === 'steps');
   playUnlessHeld();

@@ -1,4 +1,4 @@
-/** Works out what a step asks of the page. */
+/** Derives the view, panels, host and highlights of a lesson's step from its fields and its neighbours. */
 import { buttonsOf, type Lesson, type LessonPanel, type LessonView, type Step } from '../../../course/format/lesson.ts';
 import { parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -16,7 +16,7 @@ export interface StepSettings {
   snippets: readonly string[];
 }
 
-/** `start` is the cluster at the step's start. */
+/** `start` is the snapshot at the step's start, against which placeholders such as `{{leader}}` are resolved. */
 export function settingsOf(lesson: Lesson, index: number, start: Snapshot): StepSettings {
   const step = lesson.steps[index]!;
   const resolve = (text: string): string => {
@@ -44,7 +44,7 @@ export function viewOf(lesson: Lesson, index: number): LessonView {
   return lesson.steps.slice(0, index + 1).findLast(({ lens }) => lens)?.lens ?? lesson.lens ?? 'cluster';
 }
 
-/** The YAML of a question may be wrong on purpose, or give its answer away. */
+/** Returns the step's YAML excerpts. Those of a question are left out, as they may be wrong or give the answer away. */
 function snippetsOf({ blocks = [], predict }: Step): string[] {
   if (predict) return [];
   return blocks.flatMap((one) => (one.kind === 'code' && one.language === 'yaml' && !one.file ? [one.text] : []));

@@ -1,6 +1,7 @@
 /**
- * Lets the learner see what their action causes. A prediction is judged, and its step can be left, only when that story
- * is over. With `time: decisions`, the story also waits for the learner at each decision.
+ * Tracks whether the story (the caption's narration of what the learner's action has caused) is still playing. A
+ * prediction is judged, and its step can be left, only after that. With `time: decisions`, time also pauses at each
+ * decision in the story.
  */
 import { hasSettled } from '../../../course/goals/settled.ts';
 import { mustWatchToEnd } from '../../../course/steps/prediction-timing.ts';
@@ -26,11 +27,13 @@ function isUnderWay(cluster: ClusterState, snapshot: Snapshot, story: StoryView 
   return isAboutToFollow() || !hasSettled({ ...snapshot, story }, cluster.actions.runningSince);
 }
 
-/** Notes whether the furthest step's story is under way. Once the learner has seen its end, a later story changes nothing. */
+/** Records whether the furthest step's story is playing. Once one has ended, later ones change nothing. */
 export function noteStory(): void {
-  const [state, cluster] = [useLesson.getState(), useCluster.getState()];
+  const state = useLesson.getState();
+  const cluster = useCluster.getState();
   const { lesson, reached, review, busy } = state;
-  const [visit, { snapshot }] = [state.visits[reached], cluster];
+  const visit = state.visits[reached];
+  const { snapshot } = cluster;
   if (!lesson || !visit?.start || !snapshot || !mustWatchToEnd(lesson, reached) || isWatched(state, reached)) return;
   if (review || busy === 'beginning' || (isPast(cluster) && !isFollowing(cluster))) return;
   const story = storySince(visit.start, snapshot);
@@ -38,7 +41,7 @@ export function noteStory(): void {
   if (isUnfolding !== Boolean(visit.isUnfolding)) updateVisit(reached, { isUnfolding, story: story ?? undefined });
 }
 
-/** The lesson's own actions play through, because their commands would never end in a pause. */
+/** Returns false while the lesson runs its own actions, because their commands would never end in a pause. */
 function waitsAtDecisions(state: LessonState): boolean {
   return stepOf(state)?.time === 'decisions' && state.busy === null && !isWatched(state);
 }

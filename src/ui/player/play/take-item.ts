@@ -27,13 +27,13 @@ export function takeItem(homework: Homework, item: ItemStanding): Promise<void> 
     const work = workOn({ kind: 'homework', ...assigned }, await unlessAborted(signal, storedWork()));
     if (!isUnfinished || work?.view.step !== item.step || !itemToResume(work.view.assigned)) return begin();
     const resuming = resumeWork(work, { begin });
-    // Closed only now, the list stays part of the entry to which Back returns.
+    // The list of items is closed only now, so that Back returns to a history entry in which it is open.
     closeDialog();
     await resuming;
   });
 }
 
-/** Returns nothing if another student is at work now, or if the item is gone or has other steps. */
+/** Returns the item's lesson, unless another student is at work now, or the item is gone or has other steps. */
 function lessonOf(assigned: AssignedItem): Lesson | undefined {
   const homework = homeworkOf(useHomework.getState(), assigned.assignment);
   if (homework?.id !== assigned.student) return undefined;

@@ -1,6 +1,6 @@
-/** Divides skipped time, so that a goal notices when its condition began to hold. */
+/** Splits skipped time into slices. Goals are checked after each, so they notice when a condition began to hold. */
 
-/** Each slice costs a snapshot and a frame. */
+/** The limit exists because each slice costs a snapshot and a frame. */
 const MAX_SLICES = 15;
 
 /** Returns the lengths of the slices in seconds. */

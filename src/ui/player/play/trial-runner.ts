@@ -1,11 +1,11 @@
-/** Has the worker try a step's checks on a copy of the cluster. */
+/** Runs trials: the goal checks that the worker has to try on a copy of the cluster. */
 import { t } from '@lingui/core/macro';
 import type { TrialCheck } from '../../../course/format/check.ts';
 import type { StepWatch } from '../../../course/goals/step-watch.ts';
 import type { Verdict } from '../../../protocol/verdict.ts';
 import { call } from '../../state/worker-client.ts';
 
-/** After a round of trials, the worker is left to the simulation for this many times as long, within these limits. */
+/** After a round of trials, the next waits this many times as long, so that the simulation gets time to run. */
 const REST_FACTOR = 2;
 const REST_MS = { min: 200, max: 2000 };
 
@@ -18,14 +18,13 @@ async function tryOnCopy(check: TrialCheck): Promise<Verdict> {
   }
 }
 
-/** Runs the trials that are due. */
 export async function runTrials(watch: StepWatch): Promise<void> {
   await watch.runTrials(tryOnCopy, 'note');
 }
 
 let isBusy = false;
 
-/** Starts a round of the due trials, unless one is under way. `onChange` is called after it, and after the rest that follows. */
+/** Starts the due trials, unless some are running. Calls `onChange` after them, and again after the cooldown. */
 export function startTrials(watch: StepWatch, onChange: () => void): void {
   if (isBusy || !watch.hasDueTrial('note')) return;
   isBusy = true;

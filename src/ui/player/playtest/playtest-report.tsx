@@ -1,4 +1,4 @@
-/** Plays a lesson file, and lists its problems. */
+/** Tests a lesson file for its author by playing its solution, and lists the problems found. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect } from 'react';
 import { Button } from '../../components/button.tsx';

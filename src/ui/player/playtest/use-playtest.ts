@@ -1,10 +1,10 @@
-/** Has the worker play a lesson file for as long as a component waits for the outcome. */
+/** Runs a playtest in the worker: it plays a lesson file's solution. Unmounting cancels it. */
 import { t } from '@lingui/core/macro';
 import { useEffect, useState } from 'react';
 import type { LessonProblem } from '../../../protocol/lesson-problem.ts';
 import { call } from '../../state/worker-client.ts';
 
-/** Returns null while the file is being played. */
+/** Returns the problems found, or null while the playtest runs. */
 export function usePlaytest(file: string): readonly LessonProblem[] | null {
   const [played, setPlayed] = useState<{ file: string; problems: LessonProblem[] | null } | null>(null);
   useEffect(() => {

@@ -8,7 +8,7 @@ import { useRemedies } from '../../state/findings.ts';
 import { isScormPackage } from '../../state/is-scorm-package.ts';
 import { hasManual } from '../../state/manual.ts';
 
-/** The page that says more. It opens in a tab of its own, which leaves the cluster alone. */
+/** Returns the URL of a hit's full page, which opens in a new tab. Graded work and SCORM packages get none. */
 export function addressOf({ passage: { address, lesson } }: Hit): string | undefined {
   if (useRemedies.getState().isGraded || isScormPackage()) return undefined;
   return hasManual() ? address && `./${address}` : lesson && `?lesson=${lesson}`;

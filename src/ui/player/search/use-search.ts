@@ -9,7 +9,7 @@ import { hasCapability } from '../../state/capabilities.ts';
 import { useRemedies } from '../../state/findings.ts';
 import { hasManual } from '../../state/manual.ts';
 
-/** The single file has the passages in its HTML. */
+/** The single-file build has the passages inline in its HTML. */
 const loadSearch = searchLoader(async () => {
   const inline = document.getElementById('passages');
   return inline ? new Response(inline.textContent) : fetch(`./${PASSAGES_FILE}`);
@@ -25,7 +25,7 @@ export interface Answers {
   notice: string;
 }
 
-/** Nothing is loaded before the first letter. */
+/** Returns the results for a query. The index is loaded when the first letter is typed. */
 export function useSearch(query: string): Answers {
   const [search, setSearch] = useState<Search | null>(null);
   const [hasFailed, setHasFailed] = useState(false);

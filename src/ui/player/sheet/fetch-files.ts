@@ -1,4 +1,7 @@
-/** Fetches the files that a sheet's commands lack: from beside the sheet, or from where it clones or downloads them. */
+/**
+ * Fetches a file that a command of a lab sheet (a Markdown tutorial) needs but the host does not have. It looks next to
+ * the sheet's URL, and in the repository or at the URL from which the sheet clones or downloads it.
+ */
 import { t } from '@lingui/core/macro';
 import { normalizeCommand } from '../../../course/sheets/command-shapes.ts';
 import { splitCommands } from '../../../course/sheets/commands.ts';
@@ -30,7 +33,9 @@ export interface FileSource {
   fetch(signal: AbortSignal): Promise<Fetched>;
 }
 
-/** `directory` is the terminal's. Returns null if there is nowhere to fetch from. */
+/**
+ * Returns where to fetch a missing file, download or repository, or null. `directory` is the shell's working directory.
+ */
 export function sourceOf(lack: Lack, part: SheetPart, directory: string, { saved, sheet }: Open): FileSource | null {
   const at = sheet.parts.findIndex(({ id }) => id === part.id);
   const commands = (parts: readonly SheetPart[]): string[] =>
@@ -93,9 +98,9 @@ class Crawl implements Fetched {
   readonly files: Record<string, string> = {};
   readonly skipped: string[] = [];
   readonly #signal: AbortSignal;
-  readonly #answers = new Map<string, string | null>();
+  readonly #responses = new Map<string, string | null>();
   #bytes = 0;
-  #isRefused = false;
+  #isRateLimited = false;
 
   constructor(signal: AbortSignal) {
     this.#signal = signal;
@@ -105,7 +110,7 @@ class Crawl implements Fetched {
     this.files[path] = (await fetchFile(url, MAX_FILE_BYTES, this.#signal)).text;
   }
 
-  /** The files are stored by their paths, after `prefix`. They are fetched in turn, so that a refusal stops the rest. */
+  /** Fetches files and stores each as `prefix` + path. They load in turn, so that a rate limit stops the rest. */
   async add(root: string, paths: readonly string[], prefix = ''): Promise<void> {
     for (const path of paths) {
       const text = await this.#get(root + path);
@@ -115,7 +120,10 @@ class Crawl implements Fetched {
     }
   }
 
-  /** The terminal's directory may mirror one below a root, and the missing path may begin above it. */
+  /**
+   * Looks for a missing path below each root, and returns true if it is found. It tries every suffix of the working
+   * directory and of the path, because either may overlap the root. `others` are fetched along with it.
+   */
   async search(
     roots: readonly string[],
     missing: string,
@@ -149,28 +157,25 @@ class Crawl implements Fetched {
 
   /** Resolves to null for a file that is missing or left out. */
   async #get(address: string): Promise<string | null> {
-    if (this.#isRefused) return null;
-    if (!this.#answers.has(address)) {
-      if (this.#answers.size >= MAX_REQUESTS)
+    if (this.#isRateLimited) return null;
+    if (!this.#responses.has(address)) {
+      if (this.#responses.size >= MAX_REQUESTS)
         return this.#skip(t`The sheet names too many files. Choose its folder instead.`);
-      this.#answers.set(address, await this.#fetch(new URL(address)));
+      this.#responses.set(address, await this.#fetch(new URL(address)));
     }
-    return this.#answers.get(address) ?? null;
+    return this.#responses.get(address) ?? null;
   }
 
   async #fetch(url: URL): Promise<string | null> {
     try {
       // Some hosts answer with a page of their own for any missing file.
-      const { text } = await (/\.(html?|php)$/.test(url.pathname) ? fetchFile : fetchText)(
-        url,
-        MAX_FILE_BYTES,
-        this.#signal,
-      );
+      const download = /\.(html?|php)$/.test(url.pathname) ? fetchFile : fetchText;
+      const { text } = await download(url, MAX_FILE_BYTES, this.#signal);
       this.#bytes += text.length;
       return this.#bytes > MAX_TOTAL_BYTES ? this.#skip(t`Files beyond 5 MB were left out.`) : text;
     } catch (error) {
       this.#signal.throwIfAborted();
-      this.#isRefused = error instanceof RateLimited;
+      this.#isRateLimited = error instanceof RateLimited;
       return error instanceof NotFound ? null : this.#skip((error as Error).message);
     }
   }

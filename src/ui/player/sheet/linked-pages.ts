@@ -1,4 +1,4 @@
-/** Finds and reads the page that a link in a sheet names: in the sheet's folder, or beside its address. */
+/** Resolves and reads the other pages that a lab sheet (a Markdown tutorial) links to, from its folder or by URL. */
 import { t } from '@lingui/core/macro';
 import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
 import { isSamePage, locationInFolder, pathOf } from '../../../course/sheets/pages.ts';
@@ -7,11 +7,11 @@ import { fetchFirst, INDEX_PAGES } from '../../actions/fetch-text.ts';
 import { rawAddress, repositoryRoot } from '../../actions/file-address.ts';
 import type { SavedSheet } from './saved-sheet.ts';
 
-/** That of pasted text. */
+/** The location that stands in for pasted text, which has none. */
 const NO_LOCATION = locationInFolder('pasted text');
 const IS_TEXT = /\.(md|mdx|markdown)$/i;
 
-/** The user has to choose this page's file. */
+/** Thrown if a linked page did not come with the sheet, so that the user has to choose its file. */
 export class PageNotAtHand extends Error {}
 
 export function locationsOf({ address, document }: SavedSheet): string[] {
@@ -20,13 +20,13 @@ export function locationsOf({ address, document }: SavedSheet): string[] {
   return [document.location ?? (own || NO_LOCATION), ...(document.pages ?? []).map(({ location }) => location)];
 }
 
-/** A path from the top means the top of the repository. */
+/** Resolves a link. An absolute path is relative to the repository's root. */
 export function resolveLink(href: string, location: string): URL {
   const root = href.startsWith('/') ? repositoryRoot(location) : null;
   return root ? new URL(`.${href}`, root) : new URL(href, location);
 }
 
-/** Tutorials also link to their own pages by full addresses. Returns the location of such a page, or null. */
+/** Returns the location of the sheet's own page that a full URL points to, or null if it points elsewhere. */
 export function ownPageAt(link: string, saved: SavedSheet): string | null {
   const url = URL.canParse(link) ? new URL(link) : null;
   const raw = url && IS_TEXT.test(url.pathname) ? (rawAddress(url) ?? url).href : null;

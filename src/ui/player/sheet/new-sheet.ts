@@ -9,7 +9,7 @@ import { FORMAT, type SavedSheet } from './saved-sheet.ts';
 export interface SheetOrigin {
   /** Where the text was fetched from. */
   address?: string | undefined;
-  /** That of its file, within the folder if there is one. */
+  /** The path of the sheet's file, relative to `folder` if there is one. */
   path?: string;
   folder?: SheetDocument['folder'];
   /** The paths of the folder's further pages. */

@@ -1,12 +1,15 @@
-/** The state of one part of a lab sheet, and all the ways in which it changes. */
+/**
+ * A reducer for the state of one part of a lab sheet (a Markdown tutorial): a block of commands or a file, with its Run
+ * or Save button. `PartResult` is saved, so its field names are fixed.
+ */
 import type { Lack, PartVerdict } from '../../../protocol/sheet-trial.ts';
 
 export interface PartEnd {
-  /** With code in backticks. Empty unless a command has failed. */
+  /** The error message, with code in backticks. It is empty unless a command has failed. */
   failure: string;
   /** The index of the command at which Run continues. Absent once the part has reached its end. */
   next?: number | undefined;
-  /** The missing thing that made the command fail, and the directory in which it ran. */
+  /** The missing dependency that made the command fail, and the directory in which it ran. */
   lack?: Lack | undefined;
   directory?: string;
   /** A remark of the simulator on a command that has not failed. */
@@ -15,11 +18,11 @@ export interface PartEnd {
   isSkipped?: true;
   /** It is not known how one of its commands has ended. */
   isUnsure?: true;
-  /** The ids of the services and containers that it has created or changed, and no later command has. */
+  /** The ids of the services and containers that this part was the last to create or change. */
   deployed?: readonly string[];
-  /** Why one of them did not start, when that was last seen. It stands once that one is gone or has been changed. */
+  /** Why one of those did not start, when last seen. It stays after that one is removed or changed. */
   trouble?: { id: string; reason: string } | undefined;
-  /** That of `UndoState`, so that Undo takes the mark back too. */
+  /** The serial number of its action in `UndoState`, so that Undo also clears the part's check mark. */
   serial: number;
 }
 
@@ -32,7 +35,7 @@ export type PartRun =
   | { is: 'asking'; key: string; next: number };
 
 export interface PartState {
-  /** Only this is saved. */
+  /** The result of the last run. Only this field is saved. */
   end?: PartEnd | undefined;
   run?: PartRun | undefined;
   verdict?: PartVerdict | undefined;
@@ -48,7 +51,7 @@ export type PartEvent =
   | { is: 'remedied' }
   /** The commands that have run need not run again, unless they have changed. */
   | { is: 'corrected'; keepsProgress: boolean }
-  /** A later command changes these services, and its failure must not cost this part its tick. */
+  /** A later command changes these services, so their failure no longer counts against this part. */
   | { is: 'superseded'; ids: readonly string[] }
   | { is: 'observed'; trouble: PartEnd['trouble'] }
   | { is: 'tried'; verdict: PartVerdict | undefined };
@@ -80,7 +83,7 @@ export function reducePart(state: PartState, event: PartEvent): PartState {
   }
 }
 
-/** An `open` part has not reached its end. Only a `done` one gets a tick. */
+/** An `open` part has not reached its end, and one that `ran` has an unknown outcome. Only `done` gets a check mark. */
 export function statusOf(end: PartEnd | undefined): 'open' | 'skipped' | 'ran' | 'done' {
   if (end?.failure !== '' || end.next !== undefined) return 'open';
   return end.isSkipped ? 'skipped' : end.isUnsure ? 'ran' : 'done';

@@ -1,11 +1,11 @@
-/** Carries a user's corrections and ticks over to a new version of their sheet, in which the blocks may have moved. */
+/** Carries a user's corrections and results over to a new version of a lab sheet, whose blocks may have moved. */
 import { diffArrays } from 'diff';
 import { readSheet } from '../../../course/sheets/read-sheet.ts';
 import type { SheetBlock, SheetDocument, SheetPart } from '../../../course/sheets/sheet.ts';
 
 type ByPart<Row> = Readonly<Record<string, Row>>;
 
-/** A block whose text has changed loses its correction and its tick, so that the new text shows. */
+/** Matches the parts by a diff. One whose text has changed loses its correction and result, so the new text shows. */
 export function revisedSheet<End>(
   own: SheetDocument,
   ends: ByPart<End>,
@@ -33,7 +33,7 @@ export function revisedSheet<End>(
   };
 }
 
-/** The same command on another page is another block. */
+/** Returns a function that gives a part's key for the diff. The key includes the part's page. */
 const keyIn =
   ({ pages = [] }: SheetDocument) =>
   ({ text, page }: SheetPart): string =>

@@ -1,4 +1,4 @@
-/** The form in which an autosave, a link and a session file hold a lab sheet. Any of them may come from a stranger. */
+/** Defines and validates the format in which autosaves, links and session files hold a lab sheet. All are untrusted. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import type { SheetDocument } from '../../../course/sheets/sheet.ts';
@@ -40,7 +40,10 @@ const schema = v.object({
   }),
 });
 
-/** Corrections and ticks refer to parts by their position, so a sheet of format 1 that has any keeps its parts. Throws an error with a message for the user. */
+/**
+ * Validates a saved sheet, and throws a message for the user if it is invalid. Corrections and results refer to parts
+ * by position, so a sheet of format 1 that has any keeps its old division into parts.
+ */
 export function readSavedSheet(saved: unknown, hasTicks = false): SavedSheet {
   const { success, output } = v.safeParse(schema, saved);
   if (!success) throw new Error(t`The saved lab sheet is damaged, or comes from a newer version of Swarmscope.`);
@@ -49,7 +52,7 @@ export function readSavedSheet(saved: unknown, hasTicks = false): SavedSheet {
   return { swarmscopeSheet: FORMAT, address, document: keepsParts ? { ...document, hasFormat1Parts: true } : document };
 }
 
-/** The values that the user was asked for may be passwords, and an address's query may hold a token. */
+/** Strips what may be secret: the values that the user has entered, and the query of the sheet's URL. */
 export function forSharing({ document, address }: SavedSheet): SavedSheet {
   return { swarmscopeSheet: FORMAT, address: address.replace(/[?#].*/s, ''), document: { ...document, values: {} } };
 }

@@ -17,7 +17,7 @@ import { forSharing, readSavedSheet } from './saved-sheet.ts';
 import { parseSheet, reportSheetFailure, resumeSheet, showSheet, workOnSheet } from './sheet-activity.ts';
 import { type Open, titleOf, useSheet } from './sheet-store.ts';
 
-/** Room for the largest sheet and folder. */
+/** The limit on the unpacked size, which fits the largest sheet with its folder. */
 const MAX_BYTES = 20_000_000;
 
 export async function withSheet<Shared extends { address: string; file: string }>(shared: Shared): Promise<Shared> {
@@ -29,8 +29,9 @@ export async function withSheet<Shared extends { address: string; file: string }
 }
 
 /**
- * A link holds the sheet as packed text, and a file as an object. Work that began from the same link or file resumes. If
- * its cluster is unused, it names only the sheet, and any work on that resumes. Resolves to true if the sheet is shown.
+ * Opens a shared session with its sheet, which is packed text in a link and an object in a file. Earlier work that
+ * began from the same link or file resumes. If the shared cluster is untouched, any work on that sheet resumes.
+ * Resolves to true if the sheet is shown.
  */
 export async function openSharedSheet(session: SharedSession, shared: unknown): Promise<boolean> {
   await duringActivity(async (signal) => {

@@ -1,4 +1,4 @@
-/** Begins and resumes a lab sheet as the page's activity. A sheet that cannot be read leaves the cluster alone. */
+/** Begins and resumes a lab sheet (a runnable Markdown tutorial). An unreadable one leaves the cluster alone. */
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
@@ -74,7 +74,7 @@ export function openSheet(saved: SavedSheet): Promise<void> {
   });
 }
 
-/** `latest` is the sheet as its teacher has it now. `start` opens that instead. */
+/** Resumes saved work, and updates its text to the `latest` version. `start` begins afresh instead. */
 export async function resumeSheet(
   work: AutosaveSummary,
   latest: SavedSheet,
@@ -166,7 +166,7 @@ const endSchema = v.object({
 });
 const endsSchema = v.record(v.string(), v.optional(endSchema));
 
-/** `view` was saved with the cluster that is shown. Without it, the sheet is fetched again, or asked for. */
+/** Restores the sheet from `view`, the page state that was autosaved with the cluster, or else fetches it again. */
 export async function runSheet(
   { address, moment }: ActivityOf<'sheet'>,
   view: SavedView | null,

@@ -1,4 +1,4 @@
-/** The lab sheet that is open, with the user's corrections and progress. The activity saves it with its cluster. */
+/** Stores the open lab sheet (a Markdown tutorial with runnable commands), with its corrections and results. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { splitCommands } from '../../../course/sheets/commands.ts';
@@ -18,19 +18,19 @@ export interface Open {
 
 export interface SheetState {
   open: Open | null;
-  /** What the panel is to scroll to. */
+  /** The block or part to which the panel should scroll. */
   goal: { block: number } | { part: string; hasFailed?: true } | null;
-  /** These are by the id of their part, and `changePart` changes their rows. */
+  /** The result, the current run and the trial verdict of each part, by its id. `changePart` updates them. */
   ends: Readonly<Record<string, PartEnd | undefined>>;
   runs: Readonly<Record<string, PartRun | undefined>>;
   verdicts: Readonly<Record<string, PartVerdict | undefined>>;
-  /** The hosts whose pictures the user has asked for. */
+  /** The web hosts from which the user has allowed images to load. */
   pictureHosts: readonly string[];
   /** The files that are offered in the dialog for hosts and files. Null while it is closed. */
   offeredFiles: readonly ChosenFile[] | null;
 }
 
-const NO_SHEET = {
+const NO_SHEET: SheetState = {
   open: null,
   goal: null,
   ends: {},
@@ -38,7 +38,7 @@ const NO_SHEET = {
   verdicts: {},
   pictureHosts: [],
   offeredFiles: null,
-} as const;
+};
 
 export const useSheet = create<SheetState>()(() => NO_SHEET);
 
@@ -57,12 +57,12 @@ export function reviseSheet(open: Open, ends: SheetState['ends'], isChanged: boo
   useSheet.setState({ open, ends, ...(isChanged && { runs: {}, verdicts: {} }) });
 }
 
-/** Takes the open sheet with a further page, which the earlier trial did not cover. */
+/** Replaces the open sheet by one with a further page. The verdicts are cleared, because they do not cover it. */
 export const extendSheet = (open: Open, ends: SheetState['ends']): void =>
   useSheet.setState({ open, ends, verdicts: {} });
 export const forgetVerdicts = (): void => useSheet.setState({ verdicts: {} });
 
-/** Asks the panel to scroll to a block. The panel answers with null. */
+/** Asks the panel to scroll to a block. The panel then calls this with null. */
 export const revealBlock = (goal: SheetState['goal']): void => useSheet.setState({ goal });
 export const offerFiles = (offeredFiles: SheetState['offeredFiles']): void => useSheet.setState({ offeredFiles });
 
@@ -80,7 +80,7 @@ function changeDocument(change: (document: SheetDocument) => Partial<SheetDocume
   noteUserWork();
 }
 
-/** With null, the part is again what the sheet says. */
+/** Applies the user's correction to a part. Null restores the sheet's own text. */
 export function correctPart(id: string, change: SheetDocument['corrections'][string] | null): void {
   const partNow = (): SheetPart | undefined => useSheet.getState().open?.sheet.parts.find((part) => part.id === id);
   const [old, end] = [partNow(), useSheet.getState().ends[id]];
@@ -99,7 +99,7 @@ export function addFiles(files: Readonly<Record<string, string>>, name?: string)
   }));
 }
 
-/** An empty value returns to the swarm's. */
+/** Sets the user's value for a placeholder. With an empty one, the value is taken from the swarm again. */
 export function setValue(key: string, value: string): void {
   changeDocument(({ values: { [key]: _, ...others } }) => ({ values: value ? { ...others, [key]: value } : others }));
 }

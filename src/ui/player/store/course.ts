@@ -30,7 +30,7 @@ export const lessonSources: ReadonlyMap<string, string> = new Map(
   Object.entries(sources).map(([path, text]) => [path.slice(path.lastIndexOf('/') + 1, -'.md'.length), text]),
 );
 
-/** The attempt that was read last, by id. */
+/** Caches the most recently parsed attempt of each lesson, by id. */
 const parsed = new Map<string, Lesson>();
 
 export const summaries: readonly LessonSummary[] = outline.flatMap(({ lessons }) =>
@@ -58,7 +58,7 @@ export function pathOf(lessonId: string | undefined): CoursePath | undefined {
 export const requiredLessons: readonly LessonSummary[] = summaries.filter(({ id }) => !isPuzzle(id));
 export const puzzles: readonly LessonSummary[] = summaries.filter(({ id }) => isPuzzle(id));
 
-/** The id of a merged lesson gives the lesson that it is now part of. */
+/** Returns a parsed lesson. The id of a lesson that was merged into another returns that other lesson. */
 export function courseLesson(requested: string, attempt = 0): Lesson | undefined {
   const id = MERGED_LESSONS.get(requested) ?? requested;
   const file = lessonSources.get(id);

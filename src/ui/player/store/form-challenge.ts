@@ -1,4 +1,4 @@
-/** The editor's form keeps the solution of a challenge as buttons in its text, where recording adds them. Students must not see those. */
+/** Converts a challenge between the editor's form, with its solution as buttons, and the students' form without. */
 import { buttonsOf, type Step, splitParagraph } from '../../../course/format/lesson.ts';
 import { firstInvalidButton } from '../../../course/format/lesson-file.ts';
 import { writeMove } from '../../../course/format/markdown/write-markdown.ts';

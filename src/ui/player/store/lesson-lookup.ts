@@ -28,8 +28,8 @@ export function lessonWithId(
 }
 
 /**
- * Returns the attempt that was saved with a cluster. It cannot continue if the answers before its step are gone, as they
- * are once a later attempt has begun.
+ * Returns the attempt that was saved with a cluster. It cannot continue if the answers before its step are gone, as
+ * they are once a later attempt has begun.
  */
 export function lessonToResume(id: string, attempt = 0, step = 0): Lesson | undefined {
   const lesson = lessonWithId(id, attempt);
@@ -43,7 +43,7 @@ export function chapterOf(lesson: Lesson): CourseChapter | undefined {
   return pathOf(lesson.id)?.chapters.find(({ lessons }) => lessons.some(({ id }) => id === lesson.id));
 }
 
-/** A user's lesson keeps its order unless it has attempts, because an answer may say "Both of the above". */
+/** Returns the answers' order. A user's lesson without attempts is not shuffled: it may say "Both of the above". */
 export function shownOrder(lesson: Lesson | null, { answers }: Prediction, question: AskedQuestion): number[] {
   const isShuffled = lesson !== null && (lesson.attempt !== undefined || chapterOf(lesson) !== undefined);
   return isShuffled ? answerOrder(answers.length, question) : [...answers.keys()];

@@ -1,4 +1,4 @@
-/** The state of the current lesson. `lesson-state.ts` moves through it, and `goal-watch.ts` checks its goals. */
+/** The state of the running lesson. `lesson-state.ts` moves between its steps, and `goal-watch.ts` checks its goals. */
 
 import { create } from 'zustand';
 import type { Lesson, Step } from '../../../course/format/lesson.ts';
@@ -17,9 +17,9 @@ export interface Visit {
   start: Snapshot | null;
   /** All goals have been met at the same time. */
   isDone: boolean;
-  /** The story of the learner's action is under way, in a step that waits for its end. */
+  /** The caption is still narrating the effects of the learner's action, and the step waits for it. */
   isUnfolding?: boolean;
-  /** That story, which Watch again replays. */
+  /** That narration, which the button Watch again replays. */
   story?: StoryView | undefined;
   /** The moves that a puzzle took. */
   solvedIn?: number | undefined;
@@ -34,7 +34,7 @@ export interface AssignedItem {
   assignment: string;
   student: string;
   item: string;
-  /** The `layoutOf` its lesson. */
+  /** Identifies the version of the item's lesson (`layoutOf`). */
   layout: string;
 }
 
@@ -49,9 +49,9 @@ export interface LessonState {
   visits: Readonly<Record<number, Visit>>;
   /** The steps that were played from their solutions because the learner jumped over them. They earn nothing. */
   skipped: readonly number[];
-  /** Set while an earlier step shows its own moment: the branch and the playback to which the furthest step returns. */
+  /** Set while the cluster is rewound to an earlier step. It holds the branch and play state to return to. */
   review: { branch: number; wasPlaying: boolean } | null;
-  /** The learner has asked to take it afresh, so their earlier answers and place no longer count. */
+  /** The learner has asked to start over, so their earlier answers and position no longer count. */
   startsOver: boolean;
   /** The attempt at this lesson, counted from 0. */
   attempt: number;
@@ -119,7 +119,7 @@ export const markSolutionShown = (): void => set({ wasSolutionShown: true });
 export const requestBrowserPage = (url: string): void => set({ browserRequest: { url } });
 
 const unvisited: Visit = { start: null, isDone: false, cluesShown: 0, hasRunSolution: false };
-/** A step before the one at which a saved lesson was resumed. */
+/** The visit of any step before the one at which a saved lesson was resumed. */
 const finishedEarlier: Visit = { ...unvisited, isDone: true };
 
 export function stepOf({ lesson, stepIndex }: Pick<LessonState, 'lesson' | 'stepIndex'>): Step | null {
@@ -142,7 +142,7 @@ export function workOf(state: LessonState, index = state.stepIndex): StepWork {
   return state.work[index] ?? noWork;
 }
 
-/** A new visit begins with the hints that this attempt has already used. */
+/** Updates a step's visit. A new one begins with the hints that this attempt has already used. */
 export function updateVisit(index: number, change: Partial<Visit>): void {
   set((state) => {
     const visit = state.visits[index] ?? { ...visitOf(state, index), cluesShown: workOf(state, index).hints ?? 0 };

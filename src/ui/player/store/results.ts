@@ -17,7 +17,7 @@ export const resultSchema = v.object({
   attempt: v.pipe(count, v.maxValue(1_000_000)),
   /** The learner's work in that attempt. */
   work: workSchema,
-  /** The `layoutOf` the lesson when that work was done. */
+  /** Identifies the version of the lesson on which that work was done (`layoutOf`). */
   layout: v.string(),
   finished: flag,
   /** The best score of a test, in percent. */
@@ -30,7 +30,7 @@ export const resultSchema = v.object({
 
 export const missedSchema = v.object({ lesson: v.string(), attempt: resultSchema.entries.attempt, step: count });
 
-/** An attempt lasts until it is finished, so that starting over does not erase a wrong answer. */
+/** Returns the number of the attempt to take. It advances only after a finished one, so a restart erases no mistake. */
 export function attemptToTake(result: LessonResult | undefined): number {
   return result ? result.attempt + (result.finished ? 1 : 0) : 0;
 }
@@ -61,7 +61,7 @@ export function mergeResults(own: Results, other: Results): Results {
 export const isSameQuestion = (a: AskedQuestion, b: AskedQuestion): boolean =>
   a.lesson === b.lesson && a.step === b.step;
 
-/** A right answer takes the question off the list, and a wrong one puts it at the end. */
+/** Returns the new list of missed questions. A right answer removes the question, and a wrong one moves it last. */
 export function missedAfter(
   missed: readonly AskedQuestion[],
   question: AskedQuestion,

@@ -1,4 +1,4 @@
-/** Where a learner stands in the course. */
+/** Derives from the learner's progress the status of each lesson, the totals of a path, and where to continue. */
 import type { LessonSummary } from '../../../course/format/markdown/read-summary.ts';
 import { FIRST_ESSENTIALS, LATER_ESSENTIALS, MERGED_LESSONS } from '../../../course/outline.ts';
 import type { Progress } from './progress.ts';
@@ -14,7 +14,7 @@ export function statusOf(id: string, { done, steps, results }: Progress): Lesson
   return Object.entries(steps).some(([other, step]) => currentId(other) === id && step > 0) ? 'started' : 'new';
 }
 
-/** Leaves out the unfinished lessons that would make a completed path incomplete again. */
+/** Omits unfinished lessons that were added to the essentials later, so that a completed path stays complete. */
 function counted(lessons: readonly LessonSummary[], progress: Progress): readonly LessonSummary[] {
   const isDone = (id: string): boolean => statusOf(id, progress) === 'done';
   if (!FIRST_ESSENTIALS.every(isDone)) return lessons;
@@ -42,16 +42,12 @@ export function standingIn(listed: readonly LessonSummary[], progress: Progress)
 
 /** Returns the first unfinished lesson from the one opened last, then any that was skipped, or null if all are done. */
 export function lessonToContinue(lessons: readonly LessonSummary[], progress: Progress): LessonSummary | null {
-  const last = Math.max(
-    0,
-    lessons.findIndex(({ id }) => id === progress.last),
-  );
-  return (
-    counted([...lessons.slice(last), ...lessons], progress).find(({ id }) => statusOf(id, progress) !== 'done') ?? null
-  );
+  const lastIndex = lessons.findIndex(({ id }) => id === progress.last);
+  const candidates = counted([...lessons.slice(Math.max(0, lastIndex)), ...lessons], progress);
+  return candidates.find(({ id }) => statusOf(id, progress) !== 'done') ?? null;
 }
 
-/** Returns the lesson to offer at the end of this one: the next unfinished one, or on a completed path simply the next. */
+/** Returns the lesson to offer after this one: the next unfinished one, or on a completed path simply the next. */
 export function lessonAfter(id: string, lessons: readonly LessonSummary[], progress: Progress): LessonSummary | null {
   const unfinished = lessonToContinue(lessons, { ...progress, done: [...progress.done, id], last: id });
   return unfinished ?? lessons[lessons.findIndex((lesson) => lesson.id === id) + 1] ?? null;

@@ -1,6 +1,6 @@
 /**
- * Ties a step to the recording: where it began, and when its goals saw what no event records. A moment counts only while
- * it is part of the history that is shown, so the goals outlast a reload and follow Undo and Redo.
+ * Records where in the cluster's history a lesson's step began and when its goals were met. A moment counts only while
+ * it is on the branch that is shown, so the goals survive a reload and follow Undo and Redo.
  */
 import * as v from 'valibot';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -16,8 +16,8 @@ const momentSchema = v.object({
 });
 
 /**
- * A moment of one branch. Event ids repeat between branches, so the time of its last event tells them apart. `serial` is
- * that of the user's latest action. Earlier releases saved neither it nor the branch.
+ * A moment of one branch. Event ids repeat between branches, so the time of its last event tells them apart. `serial`
+ * is that of the user's latest action. Earlier releases saved neither it nor the branch.
  */
 export type Moment = v.InferOutput<typeof momentSchema>;
 
@@ -34,9 +34,9 @@ const historySchema = v.object({
   start: momentSchema,
   /** The last event of the step's own actions. */
   openedAfter: v.optional(v.number()),
-  /** For each check of `StepWatch.sighted`: when it first held, on each line of history. */
+  /** For each check of `StepWatch.sighted`: when it first held, on each branch. */
   sightings: v.array(momentsSchema),
-  /** When all goals were met, likewise. */
+  /** When all goals were met, on each branch. */
   done: v.optional(momentsSchema, []),
 });
 
@@ -52,13 +52,13 @@ export const historyFrom = (start: Snapshot): StepHistory => ({ start: momentOf(
 /** Returns false if Undo has taken back what led to this moment. */
 export const stands = ({ serial }: Moment): boolean => serial === undefined || !isUndone(useCluster.getState(), serial);
 
-/** `later` is on the branch that is shown. */
+/** Returns true if `moment` is `later` or leads up to it. `later` must be on the branch that is shown. */
 export function precedes(moment: Moment, later: Moment): boolean {
   if (later.eventCount < moment.eventCount || later.now < moment.now || !stands(moment)) return false;
   return moment.branch === later.branch || momentOf(moment).lastEventAt === moment.lastEventAt;
 }
 
-/** Returns null if it is damaged. */
+/** Parses a saved history. Returns null if it is damaged. */
 export function readHistory(saved: unknown): StepHistory | null {
   const { success, output } = v.safeParse(historySchema, saved);
   return success ? output : null;

@@ -1,10 +1,10 @@
-/** Stores the files that each learner has written in each lesson. */
+/** Persists in local storage the files that each learner has written on the hosts in each lesson. */
 import * as v from 'valibot';
 import type { SavedFile } from '../../../protocol/autosave.ts';
 import { readSetting, writeSetting } from '../../state/settings.ts';
 
 const SETTING = 'swarmscope.lesson-files';
-/** Homework shares the local storage, and must find room there. */
+/** The limit for all stored files, which leaves space in local storage for homework. */
 const MAX_CHARACTERS = 500_000;
 
 const entrySchema = v.object({
@@ -32,7 +32,7 @@ export const readFiles = (owner: FileOwner): StoredFiles | undefined =>
 /** The owners whose last change the storage has refused. */
 let unstored: FileOwner[] = [];
 
-/** Includes the changes of other tabs. Returns the files that this tab knows if the storage could not take them. */
+/** Returns the stored files, with other tabs' changes. Falls back to `known` if they could not be stored. */
 export function latestFiles(owner: FileOwner, known: SavedFile[]): SavedFile[] {
   const files = readFiles(owner)?.files;
   return files === null || unstored.some((one) => isSameOwner(one, owner)) ? known : (files ?? []);

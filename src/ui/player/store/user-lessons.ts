@@ -1,4 +1,4 @@
-/** Persists the lessons that the user made or opened in local storage: the form's drafts in format 1, the others as their Markdown. */
+/** Persists the user's own lessons in local storage: drafts of the form editor in format 1, others as Markdown. */
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
@@ -22,7 +22,7 @@ const setting = 'swarmscope.own-lessons';
 
 const storedMarkdown = v.object({ markdown: v.string() });
 
-/** Reads Markdown that may have a mistake, which then takes the place of the summary. The text is kept either way. */
+/** Parses a draft. If it is invalid, the result has no steps and the error as its summary, but keeps the source. */
 export function markdownDraft(source: string, id: string): Lesson {
   try {
     return readWithSource(source, id);
@@ -33,7 +33,6 @@ export function markdownDraft(source: string, id: string): Lesson {
   }
 }
 
-/** Reads the stored lessons and skips invalid ones. */
 export function readStoredLessons(text: string | null): Lesson[] {
   return storedEntries(text).flatMap(readEntry);
 }
@@ -48,10 +47,7 @@ function readEntry([id, file]: [string, unknown]): Lesson[] {
   }
 }
 
-/**
- * Returns the stored entries that `readStoredLessons` skips. Another version may be able to read them, so they are
- * written back.
- */
+/** Returns the entries that `readStoredLessons` skips. They are written back, because another version may read them. */
 export function unreadable(text: string | null): Record<string, unknown> {
   return Object.fromEntries(
     storedEntries(text).filter(

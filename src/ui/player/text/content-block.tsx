@@ -1,4 +1,4 @@
-/** A block that is only read: a paragraph, list, table, file, image or figure. Steps and slides share them. */
+/** Renders a static block of a lesson's step or a slide: a paragraph, list, table, file, image or figure. */
 import type { ComponentType, JSX } from 'react';
 import type { Block } from '../../../course/format/blocks.ts';
 import { well } from '../../components/surfaces.ts';

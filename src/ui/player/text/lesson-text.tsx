@@ -1,4 +1,4 @@
-/** The running text of a lesson: code, emphasis, links, glossary terms, and names of objects in the picture. */
+/** Renders a lesson's inline text: code, emphasis, links, glossary terms, and the names of cluster objects. */
 import { Fragment, type JSX, useEffect, useMemo } from 'react';
 import type { Inline, Text } from '../../../course/format/blocks.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
