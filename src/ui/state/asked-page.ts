@@ -1,8 +1,8 @@
-/** Opens an address in the Browser tab, whose code may not have loaded yet. */
+/** Passes a URL to the simulated Browser tab, whose code may not have loaded yet. */
 import { create } from 'zustand';
 import { showTab } from './dock.ts';
 
-/** The Browser takes the address and clears it. */
+/** The Browser loads the URL and then clears it. */
 export const useAskedPage = create<{ url: string | null }>()(() => ({ url: null }));
 
 export function openPage(url: string): void {

@@ -1,4 +1,4 @@
-/** The panels that a lesson's step asks for, or null outside a lesson. A view opens its tab with each new list, and the user can then choose another. */
+/** Stores the panels that a lesson's step asks for, or null outside a lesson. Views open them on each new list. */
 import { create } from 'zustand';
 import type { LessonPanel } from '../../course/format/lesson.ts';
 

@@ -1,9 +1,9 @@
-/** The caption's subject. The picture highlights it, so the two always agree. */
+/** Shares the words of the caption's headline, so that the views can highlight the objects that it names. */
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 
 interface Headline {
-  /** Names are never translated, so a view looks its own up in these. */
+  /** The headline's words. Object names are never translated, so a view can look them up here. */
   words: readonly string[];
   /** It states a problem. */
   isAlarming: boolean;

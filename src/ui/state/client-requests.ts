@@ -53,7 +53,7 @@ onMessage('channel-closed', ({ channel }) => {
   listener?.closed();
 });
 
-/** Starts a load generator and resolves to its id. */
+/** Starts a load generator and resolves to its id. With `continues`, it is undone with the action before it. */
 export async function startLoad(order: LoadOrder, continues = false): Promise<number> {
   return (await call({ call: 'load-start', order, continues })).id;
 }

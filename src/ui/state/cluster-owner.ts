@@ -1,6 +1,6 @@
 /**
- * Keeps apart the students who share a browser. The cluster of an assignment belongs to the student who takes it, also after
- * its lesson has ended. While somebody else is at work, it is neither shown nor listed, and nothing of it is deleted.
+ * Separates the work of students who share a browser. An assignment's cluster belongs to the student who takes it, even
+ * after the lesson. While another student is at work, it is neither shown nor listed, but it is not deleted.
  */
 
 import { create } from 'zustand';
@@ -17,7 +17,7 @@ const setting = 'swarmscope.absent-students';
 interface ClusterOwner {
   /** The id of the student whose cluster is shown, if it is a student's. */
   student: string | null;
-  /** The ids of the students whose work has been put aside. */
+  /** The ids of the students other than the current one. */
   absent: readonly string[];
   /** The ids of the students whose work this tab has deleted. It may still hold their unsaved texts. */
   deleted: readonly string[];

@@ -1,4 +1,4 @@
-/** The stages of a page load that follow its first paint. */
+/** Promises for the stages of a page load that follow its first paint. */
 import { activityUntil } from './activity/activity.ts';
 import { useCluster } from './cluster-store.ts';
 import { firstPaint, storeUntil } from './first-paint.ts';

@@ -36,7 +36,7 @@ export interface OpenMenu {
   ref: ObjectRef;
   x: number;
   y: number;
-  /** It has only the actions of the node's cable. */
+  /** The menu has only the actions for the host's network cable. */
   isOfCable?: true;
 }
 
@@ -45,19 +45,22 @@ export type SnapshotMask = (truth: Snapshot) => Snapshot;
 interface ClusterData {
   /** Always complete; null until the first snapshot arrives. Rows are immutable. */
   snapshot: Snapshot | null;
+  /** The scenario from which the cluster was created. */
   start: Start | null;
   /** The id of the cluster's autosave entry. Null for a recorded, served or watched one. */
   entry: string | null;
-  /** The cluster is saved work that has been opened. */
+  /** True if the cluster was restored from an autosave, a link or a file. */
   isOpened: boolean;
-  /** What Undo and Redo apply to. */
+  /** The state of Undo and Redo. */
   actions: UndoState;
   /** The snapshot was recorded at build time; the engine is still loading. */
   isRecorded: boolean;
   time: TimeState;
-  /** An export steps the paused playhead. */
+  /** True while a video export advances the paused time frame by frame. */
   isStepped: boolean;
-  /** Playback changes that the worker has not confirmed yet. Controls show them at once, so a second press builds on the first. */
+  /**
+   * Playback changes that the worker has not confirmed. Controls show them at once, so a second press builds on them.
+   */
   requestedTime: TimeRequest;
   /** Counts the playback requests, which gives each its number. */
   timeRequests: number;
@@ -72,11 +75,11 @@ interface ClusterData {
   /** The branches that show no way back to their parent. */
   quietBranches: readonly number[];
   terminalWaits: TerminalWaits;
-  /** Those of the whole branch. They name the fault, so read them through `outagesShown`. */
+  /** The outages of the whole branch. They reveal an incident's fault, so read them through `outagesShown`. */
   outages: readonly OutageSpan[];
-  /** Those of the whole branch, to be read through `beatsShown`. */
+  /** The branch's beats (intervals with one caption each). Read them through `beatsShown`. */
   beats: readonly Beat[];
-  /** Those of the whole branch, to be read through `useActions`. */
+  /** The user's actions on the whole branch. Read them through `useActions`. */
   pastActions: readonly PastAction[];
   /** The breakpoints, and the one that has paused time. */
   stops: readonly string[];
@@ -87,7 +90,7 @@ interface ClusterData {
 
   view: ViewId;
   selection: ObjectRef | null;
-  /** The inspector is open. A selection opens it, unless it was made for a context menu: that would move the picture under the menu. */
+  /** The inspector is open. Selecting opens it, except by a context menu, because the view would move under that. */
   isInspecting: boolean;
   /** The multiple selection, which includes `selection`. It is empty while at most one object is selected. */
   picked: readonly ObjectRef[];
@@ -121,7 +124,6 @@ const newSession = {
 } satisfies Partial<ClusterState>;
 
 const actions = {
-  /** Replaces the session. */
   loadSession(
     snapshot: Snapshot,
     time: TimeState,
@@ -190,7 +192,7 @@ const actions = {
   /** Replaces the beats that follow the first `keep`. */
   replaceBeats: (keep: number, later: readonly Beat[]): void =>
     set(({ beats }) => ({ beats: [...beats.slice(0, keep), ...later] })),
-  /** A command has run, which the next snapshot has yet to report. */
+  /** Records that a command has run, before the next snapshot reports it. */
   noteRan: (serial: number, runningSince: UndoState['runningSince']): void =>
     set((state) => ({ actions: { ...state.actions, serial, runningSince } })),
   /** Shows what was last known of a watched swarm that sends no more snapshots. */
@@ -235,7 +237,6 @@ const actions = {
     const before = picked.length > 0 ? picked : selection === null ? [] : [selection];
     get().pick(before.includes(ref) ? before.filter((one) => one !== ref) : [...before, ref]);
   },
-  /** Selects all these at once. */
   pick: (refs: readonly ObjectRef[]): void =>
     set({ selection: refs.at(-1) ?? null, picked: refs.length > 1 ? refs : [], isInspecting: refs.length > 0 }),
   setHover: (hover: ObjectRef | null): void => {
@@ -287,7 +288,7 @@ export function isPast({ time }: Pick<ClusterState, 'time'>): boolean {
   return time.newest !== null;
 }
 
-/** Names the history that is shown. Another cluster, another branch, Undo and Redo each give a new one, whose event ids repeat. */
+/** Returns a key that changes with the cluster, the branch, Undo and Redo. Event ids are unique only within one key. */
 export const historyKey = ({ sessionNumber, branch, actions }: ClusterState): string =>
   `${sessionNumber} ${branch} ${actions.jumps}`;
 
@@ -312,11 +313,9 @@ export function eventsShown(state: Pick<ClusterState, 'time' | 'snapshot' | 'eve
 }
 
 /** Returns the playback state with the unconfirmed requests applied, as the controls show it. */
-export function wantedTime({
-  time,
-  requestedTime: request,
-}: Pick<ClusterState, 'time' | 'requestedTime'>): Required<TimeRequest> {
-  return { playing: time.playing, speed: time.speed, autoSlow: time.autoSlow, pace: time.pace, ...request };
+export function wantedTime(state: Pick<ClusterState, 'time' | 'requestedTime'>): Required<TimeRequest> {
+  const { playing, speed, autoSlow, pace } = state.time;
+  return { playing, speed, autoSlow, pace, ...state.requestedTime };
 }
 
 /** Returns the requested changes that `time` does not reflect yet. A handled request may have been undone since. */

@@ -1,4 +1,4 @@
-/** Reads how the commands that the page typed have ended. `worker/terminals/host-terminal.ts` marks that in the output. */
+/** Reads the exit status of commands that the page has typed, which the worker embeds in the terminal's output. */
 
 const END_MARK = /\u001b\]133;D;(\d+|power-off|refused);([^\u0007]*)\u0007/g;
 
@@ -14,7 +14,7 @@ export function endOf(host: string, command: string): Promise<CommandEnd> {
   return new Promise((resolve) => waiting.set(key, [...(waiting.get(key) ?? []), resolve]));
 }
 
-/** Returns the output without the marks. */
+/** Resolves the promises of the commands that end in this output, and returns it without the marks. */
 export function takeCommandEnds(host: string, output: string): string {
   return output.replace(END_MARK, (_mark, end: string, command: string) => {
     const key = `${host} ${command}`;

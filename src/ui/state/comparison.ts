@@ -33,7 +33,7 @@ declare global {
   }
 }
 
-/** How a command ended on the other side. */
+/** The result of a command that was mirrored to the other side. */
 export interface Repeated {
   exit: number;
   screen: string;
@@ -155,7 +155,7 @@ useComparison.subscribe(({ active, both }, before) => {
 function endComparison(): undefined {
   forget();
   set({ isPreparing: false });
-  // The sides part only once their entry is closed. A talk's slide has no cluster, and leaves it open.
+  // The worker ends the comparison only once its autosave is closed. A talk's slide has no cluster, and leaves it open.
   const stop = useActivity.subscribe(({ phase, activity, cluster }) => {
     if (phase !== 'ready' || (activity.kind === 'talk' && cluster === null)) return;
     stop();
@@ -174,14 +174,12 @@ export async function setBoth(on: boolean): Promise<void> {
   await call({ call: 'compare-both', on });
 }
 
-/** Applies an action of a preset. */
 export async function makeMove({ command, faults = [], load }: Move): Promise<void> {
   await Promise.all(faults.map((fault, index) => causeFault(fault, { continues: index > 0 })));
   if (load) await call({ call: 'load-start', order: load });
   if (command) await call({ call: 'run', ...command });
 }
 
-/** Selects an object on each side. */
 export function selectBoth(refs: { left: ObjectRef | null; right: ObjectRef | null }): void {
   if (refs.left) useCluster.getState().select(refs.left);
   const { rightStore: world } = useComparison.getState();
@@ -191,7 +189,7 @@ export function selectBoth(refs: { left: ObjectRef | null; right: ObjectRef | nu
 /** Snapshots arrive at display rate; the list of differences needs fewer. */
 const READ_MS = 200;
 
-/** Compared branches are named anew, because a side can switch to another branch or begin one. */
+/** Reads both snapshots. It also updates the branch names, because a side can switch or begin a branch. */
 function readSides(world: typeof useCluster): void {
   const [left, right] = [useCluster.getState(), world.getState()];
   const { active } = useComparison.getState();

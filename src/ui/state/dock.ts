@@ -1,6 +1,7 @@
 /**
- * The terminal with its tabs, and the panel that a phone shows over the picture. The dock rests at a height that only the
- * window, the divider and a lesson's step decide. A listing, the Editor and the Browser raise it over the stage.
+ * The state of the dock: the tabs below the cluster view (terminal, Editor, Browser), and on a phone the bottom sheet.
+ * Only the window, the divider and a lesson's step decide its resting height. Long output, the Editor and the Browser
+ * raise it over the view.
  */
 
 import { create } from 'zustand';
@@ -12,7 +13,7 @@ export type DockTab = 'terminal' | 'editor' | 'browser';
 export type PhonePanel = 'inspector' | 'terminal' | 'lesson' | 'compare';
 
 interface StepDock {
-  /** The rows at which the dock rests; null for the window's own. */
+  /** The resting height in terminal rows, or null for the window's default. */
   rows: number | null;
   /** The output of the step's own commands scrolls, and does not raise the dock. */
   holdsRows: boolean;
@@ -24,7 +25,7 @@ export interface DockState {
   /** Null outside a lesson. */
   step: StepDock | null;
   isRaised: boolean;
-  /** The rows of the latest listing, with its command and the next prompt. Infinite if the user has raised the dock. */
+  /** The rows that the latest command needs with its output and prompt. Infinite if the user has raised the dock. */
   outputRows: number | null;
   /** Counts the times that the dock was lowered. Output from before then does not raise it again. */
   lowerings: number;
@@ -32,7 +33,7 @@ export interface DockState {
   keptLowUntil: Promise<unknown> | null;
   /** A lesson's step has no use for the terminal, so only the tabs are shown. */
   isFolded: boolean;
-  /** A followed request must be in sight, until it ends or the user asks for a tab. The other fields keep what comes back then. */
+  /** The dock is lowered for a followed request, until that ends or the user opens a tab. The other fields are kept. */
   isYielding: boolean;
   terminalHost: string | null;
   tab: DockTab;
@@ -67,7 +68,7 @@ export const useDock = Object.assign(<Value>(select: (state: DockState) => Value
   subscribe,
 });
 
-/** The Editor and the Browser are of no use in a few rows. A step that asks for one has given it its rows. */
+/** The Editor and the Browser raise the dock too, unless the lesson's step has given them enough rows. */
 export const isDockRaised = ({ isRaised, tab, step, isFolded, isYielding }: DockState): boolean =>
   !isFolded && !isYielding && (isRaised || (tab !== 'terminal' && !hasRoomForTab(step)));
 
@@ -81,7 +82,7 @@ const hasRoomForTab = (step: StepDock | null): boolean => (step?.rows ?? 0) >= B
 
 // --- height -------------------------------------------------------------------------------------------------------------
 
-/** Moves the divider, and remembers its place for the next visit. Null gives the window's own height back. */
+/** Moves the divider, and remembers it for the next visit. Null restores the default height. */
 export function setDockHeight(height: number | null): void {
   writeSetting(HEIGHT_SETTING, String(height ?? ''));
   set({ height, isRaised: false, isFolded: false });
@@ -91,7 +92,7 @@ export function raiseDock(): void {
   set({ isRaised: true, outputRows: Number.POSITIVE_INFINITY, isFolded: false, isYielding: false });
 }
 
-/** The Editor and the Browser stay open, because the user may be working in them while the cluster changes. */
+/** Lowers only the terminal. The user may be working in the Editor or the Browser while the cluster changes. */
 export function lowerTerminal(): void {
   set(({ lowerings }) => ({ isRaised: false, outputRows: null, lowerings: lowerings + 1 }));
 }
@@ -102,15 +103,15 @@ export function lowerDock(): void {
   if (isDockRaised(get())) set({ tab: 'terminal' });
 }
 
-/** A click or a gesture on the picture lowers the terminal. One in a menu or a list over it does not. */
+/** Lowers the terminal after a click or gesture in the cluster view, but not in a menu or list over it. */
 export function lowerForPicture({ target }: { target: EventTarget }): void {
   const isOpen = get().isRaised || useProjectedTerminal.getState().isShown;
   if (isOpen && target instanceof Element && target.closest('#stage')) lowerTerminal();
 }
 
 /**
- * Gives the terminal the rows that a command needs with its output and the next prompt, if it has fewer at rest. A lesson's step may
- * ask to compare two listings, so there it keeps the rows of the longest.
+ * Raises the terminal if a command's output needs more than its `resting` rows. In a lesson it keeps the largest height
+ * so far, because the step may ask the learner to compare two outputs.
  */
 export function noteOutputRows(needed: number, resting: number): void {
   const { step, outputRows, keptLowUntil } = get();
@@ -130,7 +131,7 @@ export function keepLowUntil(end: Promise<unknown>): void {
   });
 }
 
-/** The command that was to keep the terminal low never ends once its cluster is gone. */
+/** Resets the state of a cluster that is gone, whose running command will never end. */
 export function forgetCluster(): void {
   set({ terminalHost: null, keptLowUntil: null });
 }
@@ -162,7 +163,7 @@ export function endStepArrangement(): void {
   set({ step: null, isFolded: false });
 }
 
-/** A step's rows are counted for its own commands, and not for those that the learner adds. */
+/** Lets output raise the dock again, because a step's height suits only its own commands. */
 export function releaseStepRows(): void {
   set(({ step }) => ({ step: step && { ...step, holdsRows: false } }));
 }
@@ -224,7 +225,7 @@ export function foldPhoneTerminal(isFolded: boolean): void {
   set({ sheet: isFolded ? 'inspector' : 'terminal', tab: 'terminal', isYielding: false });
 }
 
-/** In a single column, a learner would lose their place in the lesson's text. */
+/** Scrolls to the cluster view, except in a lesson on a phone, where the learner would lose their place. */
 function revealPicture(): void {
   if (!(get().step && isPhoneNow())) reveal('main', 'start');
 }

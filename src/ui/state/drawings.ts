@@ -1,4 +1,4 @@
-/** The drawings that the user or a lesson's step has asked for. */
+/** Stores which drawings (optional details in the Overview, such as volumes) the user or a lesson has turned on. */
 import { create } from 'zustand';
 import type { Drawing, RequestedDrawings } from '../../course/format/page-parts.ts';
 

@@ -1,4 +1,4 @@
-/** Looks up the diagnosis's verdict on calls that failed only because their target was starting for the first time. */
+/** Looks up early calls: connections that failed only because their target was starting for the first time. */
 import type { ConnectionView } from '../../protocol/connection-view.ts';
 import type { EarlyCall } from '../../protocol/early-call.ts';
 import type { RequestView } from '../../protocol/network-view.ts';
@@ -8,7 +8,7 @@ import { machineNamed, taskWithId } from './rows.ts';
 export const earlyCallOn = ({ earlyCalls }: Snapshot, key: string): EarlyCall | undefined =>
   earlyCalls?.find(({ connection }) => connection === key);
 
-/** Returns the verdict on the connection that a failed request belongs to. */
+/** Returns the early call to which a failed request belongs, if any. */
 export function earlyCallFor(snapshot: Snapshot, { origin, target, failure }: RequestView): EarlyCall | undefined {
   if (!failure || !snapshot.earlyCalls?.length) return undefined;
   const caller = origin.kind === 'container' ? workloadOf(origin, snapshot) : null;

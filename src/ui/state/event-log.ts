@@ -5,7 +5,6 @@
  */
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 
-/** The most events that the page holds. */
 export const EVENT_CAP = 20_000;
 /** This many are dropped at once, to amortise the cost of moving the rest. */
 const DROP = 4_000;
@@ -13,7 +12,7 @@ const DROP = 4_000;
 export interface EventLog {
   /** In order of id and of time. */
   readonly list: TraceEvent[];
-  /** How many have been dropped. */
+  /** The number of old events that have been dropped. */
   dropped: number;
 }
 
@@ -48,13 +47,11 @@ export function eventWithId(list: readonly TraceEvent[], id: EventId): TraceEven
   return found?.id === id ? found : undefined;
 }
 
-/** Events after the one with this id. */
 export function eventsAfter(list: readonly TraceEvent[], id: EventId): readonly TraceEvent[] {
   if ((list.at(-1)?.id ?? 0) <= id) return [];
   return list.slice(lowerBound(list, (event) => event.id <= id));
 }
 
-/** The first event after the one with this id that matches. */
 export function nextEvent(
   list: readonly TraceEvent[],
   id: EventId,
@@ -84,10 +81,7 @@ export function replaceEvents(log: EventLog, keep: EventId, events: readonly Tra
 
 /** The events up to and including this one. */
 export function eventsUpTo(list: readonly TraceEvent[], id: EventId): readonly TraceEvent[] {
-  return (list.at(-1)?.id ?? 0) <= id
-    ? list
-    : list.slice(
-        0,
-        lowerBound(list, (event) => event.id <= id),
-      );
+  if ((list.at(-1)?.id ?? 0) <= id) return list;
+  const end = lowerBound(list, (event) => event.id <= id);
+  return list.slice(0, end);
 }

@@ -1,4 +1,4 @@
-/** The failure test's panel and its report. The first screen reads this; `actions/failure-test.ts`, which loads later, runs the test. */
+/** Stores the state of the failure test, which injects faults into a stack. `actions/failure-test.ts` runs it. */
 import { create } from 'zustand';
 import type { FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
 import type { ProblemId } from '../../protocol/stack-problems.ts';
@@ -22,7 +22,7 @@ export interface AppliedFix {
 }
 
 interface FailureTestState {
-  /** The inspector and the History lie over the panel. */
+  /** The panel is open, although the inspector or the History may cover it. */
   isOpen: boolean;
   /** Resolves when the imported stack has been deployed. Before that, a test would miss services. */
   deployment: Promise<CommandEnd> | null;

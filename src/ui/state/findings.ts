@@ -1,4 +1,4 @@
-/** The current findings, and whether their remedies may be shown. An incident's snapshot has no findings. */
+/** The current findings (diagnosed problems of the cluster), and whether their suggested fixes may be shown. */
 import { create } from 'zustand';
 import type { Finding } from '../../protocol/finding.ts';
 import { useCluster } from './cluster-store.ts';
@@ -12,10 +12,7 @@ interface HelpLimits {
   isGraded: boolean;
 }
 
-/**
- * Only lessons write it: they hide the remedies while finding one is the learner's task. While points are at stake,
- * `isGraded` also keeps the lessons' answers out of the search.
- */
+/** A lesson sets `areHidden` while finding a fix is the task. `isGraded` also keeps answers out of the search. */
 export const useRemedies = create<HelpLimits>()(() => ({ areHidden: false, isGraded: false }));
 
 export const restrictHelp = (limits: HelpLimits): void => useRemedies.setState(limits);

@@ -1,6 +1,6 @@
 /**
- * A linked lesson, sheet, talk or comparison loads the page's first cluster itself. The default scenario is its fallback, and starts only
- * if something needs a cluster before that, or if the link leads nowhere.
+ * Defers the default scenario when a link opens a lesson, sheet, talk or comparison, which loads its own cluster. The
+ * default starts only if something needs a cluster before that, or if the link leads nowhere.
  */
 
 import type { PageCall } from '../../protocol/worker-messages.ts';
@@ -17,7 +17,7 @@ export function deferFirstCluster(load: () => void): void {
 
 export const isFirstClusterDeferred = (): boolean => loadFallback !== null;
 
-/** Makes sure that the worker will have a cluster for the call that is about to be sent, and returns the call to send. */
+/** Makes sure that the worker will have a cluster for this call. Returns the call to send in its place. */
 export function provideClusterFor(request: PageCall): PageCall {
   if (!loadFallback || request.call === 'kept' || request.call === 'is-unused') return request;
   if (!loadsCluster(request)) loadFallback();

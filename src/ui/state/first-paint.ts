@@ -1,7 +1,4 @@
-/**
- * Signals the first paint of a cluster. Everything that it does not need (pointer input, terminals, inspector, History)
- * loads afterwards.
- */
+/** Signals the first paint of a cluster. Pointer input, terminals, the inspector and the History load after it. */
 
 import { useEffect, useState } from 'react';
 import { unlessAborted } from './abortable.ts';
@@ -12,7 +9,6 @@ const viewMounted = new Promise<void>((resolve) => {
   resolveViewMounted = resolve;
 });
 
-/** Called when the view area has mounted. */
 export function markViewMounted(): void {
   resolveViewMounted();
 }
@@ -21,16 +17,12 @@ export const nextFrame = (): Promise<void> => new Promise((resolve) => requestAn
 
 /** Waits until the store satisfies a condition. Rejects if the signal has been aborted. */
 export function storeUntil(condition: () => boolean, signal?: AbortSignal): Promise<void> {
-  if (signal)
-    return unlessAborted(
-      signal,
-      storeUntil(() => signal.aborted || condition()),
-    );
+  if (signal) {
+    const metOrAborted = storeUntil(() => signal.aborted || condition());
+    return unlessAborted(signal, metOrAborted);
+  }
   return new Promise((resolve) => {
-    if (condition()) {
-      resolve();
-      return;
-    }
+    if (condition()) return resolve();
     const stop = useCluster.subscribe(() => {
       if (!condition()) return;
       stop();
@@ -47,7 +39,6 @@ export const firstPaint: Promise<void> = (async () => {
   for (let count = 0; count < 2; count++) await nextFrame();
 })();
 
-/** Returns true after the first paint. */
 export function useAfterFirstPaint(): boolean {
   const [painted, setPainted] = useState(false);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** The followed request and its current step, which the caption, the time bar and all views share. */
+/** Reads the followed request: one request whose path is shown hop by hop, as a "story" with its own clock. */
 import { useShallow } from 'zustand/react/shallow';
 import { type Exchange, type RequestStep, type RequestStory, stepIndexAt } from '../../protocol/request-story.ts';
 import { type ClusterState, useCluster } from './cluster-store.ts';
@@ -25,7 +25,7 @@ export const useFollowed = (): Followed | null => useCluster(useShallow(followed
 
 export const isFollowing = ({ snapshot }: Pick<ClusterState, 'snapshot'>): boolean => Boolean(snapshot?.followed);
 
-/** Calls `draw` with the story's time: now, after each seek, and in each frame while it plays. Returns a function that stops. */
+/** Calls `draw` with the story's time: now, after each seek, and in each played frame. Returns an unsubscriber. */
 export function onStoryTime(draw: (ms: number) => void): () => void {
   let frame = 0;
   const update = (): void => {

@@ -1,4 +1,4 @@
-/** Loads the two web fonts. Where they come after the first render, it uses the system's fonts. */
+/** Loads the two web fonts. Until they arrive, the page uses the system's fonts. */
 
 import { fontMono, fontUi } from '../look/palette.ts';
 

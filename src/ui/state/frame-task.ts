@@ -1,4 +1,4 @@
-/** Painting or measuring that runs once in a frame, however often it is asked for. The work is told no time. */
+/** Runs a callback at most once per animation frame, however often it is requested. */
 
 /** Longer than one frame of the display, and shorter than two. */
 const SKIP_MS = 20;

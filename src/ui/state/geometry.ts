@@ -1,4 +1,4 @@
-/** Positions on the canvas. */
+/** The types for points, boxes and zoom that the views share. */
 
 export interface Point {
   x: number;

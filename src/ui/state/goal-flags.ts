@@ -1,4 +1,4 @@
-/** The flags of the current lesson step's goals. The list is empty outside a lesson. */
+/** Stores the flags with which the views mark what the lesson's goals still need. It is empty outside a lesson. */
 import { create } from 'zustand';
 import type { GoalFlag } from '../../course/goals/goal-flags.ts';
 

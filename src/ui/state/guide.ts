@@ -1,4 +1,4 @@
-/** What a lesson or a scene tells the rest of the page. Their own state is in `player` and `features/presenting`, which load later. */
+/** Stores what a lesson or a talk's scene (a scripted demo) imposes on the page. Their own state loads later. */
 
 import { create } from 'zustand';
 import { useHasLesson } from './activity/activity.ts';
@@ -8,7 +8,7 @@ interface GuideState {
   undoFloor: number;
   /** The actions before this event have prepared the lesson's cluster. */
   setupEnd: number;
-  /** The time at which the step began. It is null where the caption speaks freely, as outside a lesson. */
+  /** When the step began. It is null if the caption is not limited to the step, as outside a lesson. */
   stepBeganAt: number | null;
   /** The YAML that the lesson has shown so far, except for excerpts of its files. */
   snippets: readonly string[];
@@ -43,7 +43,7 @@ export function limitUndo(undoFloor: number, setupEnd: number): void {
   if (undoFloor !== known.undoFloor || setupEnd !== known.setupEnd) useGuide.setState({ undoFloor, setupEnd });
 }
 
-/** The figure of a lesson's page shows one step, of which nothing can be undone. */
+/** Begins the one step that a cluster embedded in a lesson's web page shows. Nothing in it can be undone. */
 export function beginFigureStep(stepBeganAt: number): void {
   useGuide.setState({ stepBeganAt, undoFloor: Number.MAX_SAFE_INTEGER });
 }
@@ -52,7 +52,7 @@ export const showOnStage = (stage: 'scene' | 'slide'): void => useGuide.setState
 export const drawRequestsFrom = (requestsFrom: number): void => useGuide.setState({ requestsFrom });
 export const clearStage = (): void => useGuide.setState({ stage: null, requestsFrom: 0 });
 
-/** The column of a lesson also holds the lesson editor. */
+/** Returns true if the lesson's column is shown, for a lesson or for the lesson editor. */
 export function useHasLessonColumn(): boolean {
   const isEditing = useGuide((state) => state.editingLesson);
   return useHasLesson() || isEditing;

@@ -1,11 +1,8 @@
-/**
- * Records the agents' heartbeats, which produce no events. It samples snapshots, so it has nothing from before it started.
- */
+/** Records the agents' heartbeats, which produce no events, from the snapshots that arrive after it has started. */
 import type { Micros } from '../../protocol/events.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 import { historyKey, useCluster } from './cluster-store.ts';
 
-/** A heartbeat that was sent. */
 export interface Heartbeat {
   at: Micros;
   from: string;
@@ -15,43 +12,43 @@ export interface Heartbeat {
 
 const MOST_BEATS = 12_000;
 const DROP = 2_000;
+const MAX_IN_FLIGHT = 400;
 
 export class HeartbeatLog {
   readonly heartbeats: Heartbeat[] = [];
   /** The heartbeats in flight, which may still be dropped. */
-  readonly #open = new Map<number, Heartbeat>();
+  readonly #inFlight = new Map<number, Heartbeat>();
   #lastMessage = -1;
 
   clear(): void {
     this.heartbeats.length = 0;
-    this.#open.clear();
+    this.#inFlight.clear();
     this.#lastMessage = -1;
   }
 
   take({ messages }: Pick<Snapshot, 'messages'>): void {
     let last = this.#lastMessage;
     for (const message of messages) {
-      const known = this.#open.get(message.id);
+      const known = this.#inFlight.get(message.id);
       if (known && message.dropped) known.lost = message.dropped.reason;
       if (message.id <= this.#lastMessage || message.kind !== 'dispatcher.heartbeat') continue;
       last = Math.max(last, message.id);
-      this.#note(message);
+      this.#add(message);
     }
     this.#lastMessage = last;
     if (this.heartbeats.length > MOST_BEATS) this.heartbeats.splice(0, DROP);
   }
 
-  #note({ id, departs, from, dropped }: MessageView): void {
+  #add({ id, departs, from, dropped }: MessageView): void {
     if (departs < (this.heartbeats.at(-1)?.at ?? 0)) return;
     const beat = { at: departs, from, lost: dropped?.reason ?? null };
     this.heartbeats.push(beat);
-    this.#open.set(id, beat);
-    const [oldest] = this.#open.keys();
-    if (this.#open.size > 400 && oldest !== undefined) this.#open.delete(oldest);
+    this.#inFlight.set(id, beat);
+    const [oldest] = this.#inFlight.keys();
+    if (this.#inFlight.size > MAX_IN_FLIGHT && oldest !== undefined) this.#inFlight.delete(oldest);
   }
 }
 
-/** The page's recorder. */
 export const heartbeatLog = new HeartbeatLog();
 
 let isListening = false;

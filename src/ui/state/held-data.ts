@@ -1,4 +1,4 @@
-/** Words for the data in a database or a queue. */
+/** Formats the amount of data in a database or a queue, such as "3 rows". */
 import { plural, t } from '@lingui/core/macro';
 import type { HeldData } from '../../protocol/snapshot.ts';
 

@@ -1,4 +1,4 @@
-/** The layers and controls that a lesson's step hides. `look/hidden-parts.css` hides the elements that are marked with them. */
+/** Stores the layers and controls that a lesson's step hides. `look/hidden-parts.css` hides their elements. */
 import { create } from 'zustand';
 import type { PagePart } from '../../course/format/page-parts.ts';
 import '../look/hidden-parts.css';

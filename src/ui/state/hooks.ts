@@ -1,4 +1,4 @@
-/** Hooks that several panels use. */
+/** Hooks for media queries, the window's size and throttled values. */
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { isComparisonFrame } from './is-comparison-frame.ts';
 import { throttled } from './throttle.ts';

@@ -3,7 +3,7 @@
 import { stopCause } from '../../diagnosis/facts/actual-state.ts';
 import type { HostPortView, MachineView, TaskView } from '../../protocol/snapshot.ts';
 
-/** The managers keep the ports of a task that has ended, or whose host has failed. */
+/** Returns none for a task that has ended or whose host has failed, although the managers still list its ports. */
 export function openHostPorts(task: TaskView, host: MachineView | undefined): readonly HostPortView[] {
   return task.hostPorts && task.state === 'running' && stopCause(task, host) === null ? task.hostPorts : [];
 }

@@ -1,4 +1,4 @@
-/** Eases an element into its place after a change of layout. A pause ends that at once, so a paused picture is still. */
+/** Animates an element after a change of layout. Pausing time finishes the animation, so a paused view is still. */
 import { useCluster } from './cluster-store.ts';
 import type { Point } from './geometry.ts';
 
@@ -9,7 +9,7 @@ export function appear(element: Element): void {
   untilPause(element.animate({ scale: [0.6, 1], opacity: [0, 1] }, { duration: APPEAR_MS, easing: 'ease-out' }));
 }
 
-/** Takes the old place, counted from the new one. Shifts add up, so nothing jumps if its destination moves on the way. */
+/** Slides an element in from an offset. Shifts add up, so nothing jumps if its destination moves on the way. */
 export function shiftFrom(element: Element, { x, y }: Point): void {
   const timing = { duration: SHIFT_MS, easing: 'ease-in-out', composite: 'add' } as const;
   untilPause(element.animate({ translate: [`${x}px ${y}px`, '0 0'] }, timing));

@@ -1,4 +1,4 @@
-/** The addresses of the manual, which is in `docs/` beside the page. */
+/** The URLs of the manual's pages, which are deployed in `docs/` next to the app. */
 import type { FindingCode } from '../../protocol/finding.ts';
 import { isScormPackage } from './is-scorm-package.ts';
 

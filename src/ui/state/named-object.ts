@@ -40,7 +40,7 @@ export function namedObject(snapshot: Snapshot | null, name: string, theme: Them
   return { ref: `task:${task.id}`, parts: refsOf(task).slice(1), owner: `service:${owner.id}`, colour };
 }
 
-/** The picture and a stack's file leave out the stack's name, so a text may too, if only one object matches. */
+/** Finds an object by name. The stack's prefix may be left out, as in the views, if only one object then matches. */
 function withName<T extends { name: string }>(objects: readonly T[], name: string): T | undefined {
   const inStacks = objects.filter((one) => one.name.endsWith(`_${name}`));
   return objects.find((one) => one.name === name) ?? (inStacks.length === 1 ? inStacks[0] : undefined);

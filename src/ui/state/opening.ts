@@ -1,4 +1,4 @@
-/** The progress and the outcome of opening saved work or a scenario, for the notices and dialogs that report them. */
+/** Stores the progress and outcome of opening saved work or a scenario, for the notices that report them. */
 import { create } from 'zustand';
 import type { SavedFile } from '../../protocol/autosave.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
@@ -15,7 +15,7 @@ export interface SaveFailure {
 interface OpeningState {
   /** Set until all of this tab's work has been saved, whichever cluster is shown. */
   saveFailure: SaveFailure | null;
-  /** Another session is loading. */
+  /** The progress of the cluster that is loading, if any. */
   opening: OpeningWorld | null;
   /** The worker keeps trying to download code that it needs. */
   isWaitingForCode: boolean;
@@ -26,7 +26,7 @@ interface OpeningState {
   replay: ReplayReport | null;
   /** Set if a replay was cancelled. `source` is null if only its lesson or dialog can open it again. */
   cancelled: { source: SessionSource | null } | null;
-  /** The `sessionNumber` of the user's cluster, if it has stayed because saved work was not opened. */
+  /** The `sessionNumber` of the cluster that has stayed on screen because saved work failed to open. */
   keptCluster: number | null;
   /** The files of the saved work that could not be opened. */
   rescuedFiles: readonly SavedFile[];

@@ -1,4 +1,4 @@
-/** For measurements: milliseconds each paint took, kept only while `window.swarmscopeStageMeter` is an array. */
+/** Measures how long each paint of the canvas map takes. It records only while `swarmscopeStageMeter` is an array. */
 interface PaintTiming {
   at: number;
   layoutMs: number;

@@ -1,8 +1,8 @@
-/** A lesson, a scene and a hold of Raft messages pause time themselves, and let it run only for a command that needs it. */
+/** Detects commands that need time to run, so that a lesson or scene that has paused time can resume it. */
 import { useCluster, wantedTime } from './cluster-store.ts';
 import { onCommandRun } from './worker-client.ts';
 
-/** Listens for a command that is entered in paused time and then waits or changes something. Returns a function that unsubscribes. */
+/** Listens for a command that is entered while paused and then waits or makes a change. Returns an unsubscriber. */
 export function onCommandNeedsTime(listener: () => void, signal?: AbortSignal): () => void {
   let entered: { host: string; serial: number } | null = null;
   const check = (): void => {

@@ -1,4 +1,4 @@
-/** The terms that the current lesson or scene has yet to introduce. Whatever keeps a label that has a plain wording subscribes to this. */
+/** Stores the glossary terms that the lesson or scene has yet to introduce. Labels use plain wording for them. */
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import { LABEL_TERMS, type LabelTerm, setPendingTerms } from '../../diagnosis/words/introduced-terms.ts';

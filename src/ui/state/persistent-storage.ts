@@ -1,4 +1,4 @@
-/** Asks the browser not to evict this site's storage. Firefox prompts the user, so callers wait until there is work to lose. */
+/** Asks the browser not to evict this site's storage. Firefox prompts the user, so call it only when there is work. */
 import { readSetting, writeSetting } from './settings.ts';
 
 const setting = 'swarmscope.persist-asked';

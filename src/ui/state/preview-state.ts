@@ -1,4 +1,4 @@
-/** The preview of a typed command, and the terminals in which one is offered. */
+/** Stores the preview of what a typed command would do, and the terminals that offer one. */
 import { create } from 'zustand';
 import type { Preview } from '../../protocol/preview.ts';
 import { onCommandRun, onMessage } from './worker-client.ts';
@@ -11,7 +11,6 @@ interface Previews {
 
 export const usePreview = create<Previews>()(() => ({ preview: null, destructive: new Set() }));
 
-/** Starts to listen; called once. */
 export function startPreviews(): void {
   onCommandRun(clearPreview);
   onMessage('preview', ({ preview }) => usePreview.setState({ preview }));

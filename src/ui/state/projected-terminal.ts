@@ -1,4 +1,4 @@
-/** The state of the terminal that a class sees, in presentation mode and in an embedded scene. */
+/** The state of the large terminal that is shown in presentation mode and in an embedded scene (a scripted demo). */
 import { create } from 'zustand';
 
 interface ProjectedTerminalState {
@@ -22,7 +22,7 @@ export const useProjectedTerminal = create<ProjectedTerminalState>()(() => ({
   height: 0,
 }));
 
-/** Returns the size of the type in pixels: 18 at 1024x768, and 29 at 1920x1080. */
+/** Returns the font size in pixels: 18 at 1024x768, and 29 at 1920x1080. */
 export const projectedTypeSize = (): number => Math.round(Math.max(13, Math.min(innerWidth / 56, innerHeight / 37)));
 
 export const beginProjecting = (): void => useProjectedTerminal.setState({ isShown: true });

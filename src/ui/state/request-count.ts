@@ -1,4 +1,6 @@
-/** The page's one count of requests: in a lesson's step with goals the count that they judge, and otherwise all since the start. */
+/**
+ * Counts the clients' requests for all displays: since the step began if a lesson's goals judge them, else in total.
+ */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -11,7 +13,7 @@ export const useStepCount = create<{ step: StepCount | null }>()(() => ({ step: 
 
 export const showStepCount = (step: StepCount | null): void => useStepCount.setState({ step });
 
-/** A change of the rate replaces the clients' load, so only its `overall` reaches back to the start. */
+/** Sums a field over all loads. A change of the rate replaces a load, so only `overall` reaches back to the start. */
 export const requestTotal = (snapshot: Snapshot | null, field: Field): number =>
   snapshot?.network?.loads.reduce(
     (sum, one) => sum + (field === 'waiting' ? (one.waiting ?? 0) : ((one.overall ?? one)[field] ?? 0)),

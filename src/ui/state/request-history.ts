@@ -1,4 +1,6 @@
-/** The requests of the branch that is shown. In `useCluster`, each request would run all of that store's selectors. */
+/**
+ * Stores the request counts over time on the shown branch. In `useCluster`, each update would run all its selectors.
+ */
 import { create } from 'zustand';
 import { NO_REQUESTS, type RequestHistory } from '../../protocol/request-history.ts';
 

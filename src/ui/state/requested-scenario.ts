@@ -33,6 +33,6 @@ export function requestedScenario(search: string): { start: Start; failure: stri
   }
 }
 
-/** An empty scenario gets none, so that the user's first requests are the only ones. */
+/** Chooses the clients of a scenario picked from the menu. An empty one gets no visitors, only the user's requests. */
 export const clientsFromMenu = ({ example, requests, services }: Start): OpeningClients =>
   example || requests || services.some(({ publish }) => publish) ? 'visitors' : true;

@@ -23,7 +23,7 @@ const NEARLY_FULL = 0.9;
 
 const sums = new WeakMap<readonly TaskView[], Map<string, ResourcesView>>();
 
-/** Has only the nodes on which something is reserved, by id. `tasks` must not be filtered. */
+/** Sums the reservations by node id, leaving out nodes with none. `tasks` must not be filtered. */
 export const reservedByNode = (tasks: readonly TaskView[]): ReadonlyMap<string, ResourcesView> =>
   cached(sums, tasks, addUp);
 
@@ -39,7 +39,7 @@ function addUp(tasks: readonly TaskView[]): Map<string, ResourcesView> {
   return byNode;
 }
 
-/** Returns the CPUs and the memory of a host's node. A node that has not described itself has no capacity to compare with. */
+/** Returns the CPU and memory reservations of a host's node, or none if it has not reported its capacity yet. */
 export function reservationsOf({ nodeId, cpus, memoryBytes }: MachineView, tasks: readonly TaskView[]): Reservation[] {
   if (nodeId === null || cpus <= 0 || memoryBytes <= 0) return [];
   const sum = reservedByNode(tasks).get(nodeId);
@@ -64,7 +64,7 @@ export function amountText(resource: Resource, amount: number): string {
   return memorySize(amount);
 }
 
-/** `1.5 of 2 (75%)` */
+/** Formats a reservation like `1.5 of 2 (75%)`. */
 export function shareText(reservation: Reservation): string {
   const reserved = amountText(reservation.resource, reservation.reserved);
   const capacity = amountText(reservation.resource, reservation.capacity);

@@ -1,4 +1,4 @@
-/** Looks up the rows of a snapshot by key, using the index that each table passes on to its successor. */
+/** Looks up the hosts, nodes, services and tasks of a snapshot by key, through cached indexes. */
 
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
@@ -31,7 +31,7 @@ export function taskWithId(snapshot: Snapshot | null, id: string | null): TaskVi
   return snapshot && id !== null ? rowWith(snapshot.tasks, idOf, id) : undefined;
 }
 
-/** Returns a task's host and container. The task of a removed node names no host, but its container may still be there. */
+/** Returns a task's host and container. If its node was removed, it names no host, but the container may remain. */
 export function locateTask(
   snapshot: Snapshot | null,
   task: TaskView,
@@ -44,7 +44,6 @@ export function locateTask(
   return { machine, container: machine?.containers.find(isOwn) };
 }
 
-/** Returns a container and its host. */
 export function containerWithId(
   snapshot: Snapshot | null,
   id: string,
@@ -68,7 +67,6 @@ export function taskName(task: Pick<TaskView, 'serviceName' | 'slot' | 'isSlotZe
   return task.slot > 0 || task.machine === null ? slotName(task) : t`${task.serviceName} on ${task.machine}`;
 }
 
-/** Returns an object's display name. */
 export function refName(snapshot: Snapshot | null, ref: ObjectRef): string {
   const { kind, id } = splitRef(ref);
   if (kind === 'task') {
@@ -80,7 +78,6 @@ export function refName(snapshot: Snapshot | null, ref: ObjectRef): string {
   return kind === 'node' ? (nodeWithId(snapshot, id)?.machine ?? id.slice(0, 12)) : id;
 }
 
-/** Returns the host that an object is on. */
 export function hostOfRef(snapshot: Snapshot, ref: ObjectRef): string | null {
   const { kind, id } = splitRef(ref);
   if (kind === 'machine') return id;

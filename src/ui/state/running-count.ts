@@ -69,13 +69,13 @@ export function hostsRunning(snapshot: Snapshot, { id }: ServiceView): string[] 
 export const runningOn = (snapshot: Snapshot, host: string): Counts | undefined =>
   (hidesContainers(snapshot) ? reportOf(snapshot) : tallyOf(snapshot)).hosts.get(host)?.counts;
 
-/** True for a watched swarm, and also for the masked snapshot of an incident, so no capability can answer this. */
+/** Returns true if the snapshot lists no containers: for a watched (real) swarm, and for an incident's masked one. */
 const hidesContainers = ({ machines }: Snapshot): boolean => machines[0]?.known === 'node';
 export const isStopping = ({ desiredState }: TaskView): boolean =>
   desiredState === 'shutdown' || desiredState === 'remove';
 const countOne = (counts: Counts, service: string): Counts => counts.set(service, (counts.get(service) ?? 0) + 1);
 
-/** The running tasks that a watched swarm reports: by host where the node answers, and in total where it is unreachable. */
+/** The running tasks that a watched swarm reports: by host for reachable nodes, and in total for the others. */
 interface Report extends Pick<Snapshot, 'nodes' | 'tasks'> {
   hosts: Map<string, { counts: Counts }>;
   unconfirmed: Counts;
@@ -143,7 +143,7 @@ function add(total: Counts, counts: Counts, sign: 1 | -1): void {
   for (const [service, count] of counts) total.set(service, (total.get(service) ?? 0) + sign * count);
 }
 
-/** Counts a node's running containers by service. A task that the managers are stopping no longer counts, unless its node cannot know. */
+/** Counts a node's running containers by service. A stopping task no longer counts, unless its node cannot know. */
 function countContainers(
   snapshot: Snapshot,
   containers: MachineView['containers'],
@@ -161,7 +161,7 @@ function countContainers(
     const service = task ? task.serviceId : rowWith(endpoints, networkKeys.endpoints, id)?.service;
     if (!service) continue;
     countOne(counts, service);
-    // A task that is not on record may also be newer than the last manager's log, so only its node's state makes it old.
+    // An unknown task may just be newer than the last manager's log, so it counts as old only on a Down node.
     if (task ? isStopping(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down' : isDown) countOne(old, service);
   }
   return { counts, old };

@@ -1,4 +1,4 @@
-/** Describes how far a service is from its desired state. Every view shows the tasks that really run, never Docker's count. */
+/** Describes how far a service is from its desired state. It counts the tasks that really run, unlike Docker. */
 
 import { t } from '@lingui/core/macro';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
@@ -13,20 +13,20 @@ export interface ServiceStatus {
   figure: string;
   /** A few words on what keeps the service from its desired state; empty if there is nothing to add. */
   note: string;
-  /** The figure in words. */
+  /** The count as a phrase, such as "4 of 6 running". */
   summary: string;
   /** Tasks have died, are unconfirmed or cannot be placed, or a watched service's update is paused. */
   isFailing: boolean;
 }
 
-/** Why a service's missing tasks are not simply starting. `stalled`: they wait for a leader, an address or an absent node. */
+/** Why missing tasks are not simply starting. If `stalled`, they wait for a leader, an address or an absent node. */
 type TaskTrouble = 'crash-loop' | 'task-rejected' | 'stalled';
 
 export function statusIn(snapshot: Snapshot, row: ServiceView): ServiceStatus {
   const [service, counts] = withEmptySlots(snapshot, row, taskCounts(snapshot, row));
-  const trouble = missingTasks(service, counts) > 0 ? troubleOf(snapshot, service) : undefined;
-  const status = serviceStatus(service, counts, trouble);
   const missing = missingTasks(service, counts);
+  const trouble = missing > 0 ? troubleOf(snapshot, service) : undefined;
+  const status = serviceStatus(service, counts, trouble);
   const isOnlyPaused =
     missing > 0 && service.updateStatus?.state !== 'updating' && pausedTasks(snapshot, service) >= missing;
   return isOnlyPaused ? { ...status, note: t`${missing} paused` } : status;
@@ -37,7 +37,10 @@ function pausedTasks({ findings = [] }: Snapshot, { id }: ServiceView): number {
   return finding?.code === 'task-paused' ? finding.figures.others + 1 : 0;
 }
 
-/** The task rows do not tell a slot that was lost with its node, or a task that exited with code 0 because it was stopped as unhealthy. */
+/**
+ * Corrects the counts from the findings. The task rows do not reveal a slot that was lost with its node, or a task that
+ * exited with code 0 because it was stopped as unhealthy.
+ */
 function withEmptySlots(
   { findings = [] }: Snapshot,
   service: ServiceView,
@@ -56,7 +59,7 @@ function withEmptySlots(
   ];
 }
 
-/** Says why `docker service ls` has another figure than the picture. Empty while they agree. */
+/** Explains why `docker service ls` shows another count than the views. It is empty while they agree. */
 export function dockerRemark(snapshot: Snapshot, service: ServiceView): string {
   const { id, name, completed } = service;
   const [figure, shown] = [dockerFigure(snapshot, service), statusIn(snapshot, service).figure];
@@ -86,7 +89,7 @@ function troubleOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): Tas
   return isStalled || has('unallocated') ? 'stalled' : (['crash-loop', 'task-rejected'] as const).find(has);
 }
 
-/** Returns how many more tasks should run. Finished ones are not missed, and a global service no longer counts them as desired. */
+/** Returns how many more tasks should run. Finished ones count as present, or for a global service as not desired. */
 export const missingTasks = ({ desired, mode }: ServiceView, { running, finished }: TaskCounts): number =>
   Math.max(0, desired - running - (mode === 'global' ? 0 : finished));
 

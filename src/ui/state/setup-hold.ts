@@ -1,4 +1,4 @@
-/** Keeps time from passing while a lesson sets up its cluster, because the setup must give the same cluster every time. */
+/** Keeps time paused while a lesson sets up its cluster, so that the setup gives the same cluster every time. */
 
 let hold: { released: Promise<void>; release(): void } | null = null;
 

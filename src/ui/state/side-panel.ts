@@ -1,4 +1,4 @@
-/** The panel beside the picture, which holds the inspector or the History. */
+/** The state of the side panel, which holds the inspector or the History (the list of events). */
 import { create } from 'zustand';
 import { useCluster } from './cluster-store.ts';
 import { expandPanel } from './dock.ts';
@@ -10,7 +10,7 @@ interface SidePanelState {
   /** The width chosen with the splitter, in pixels; null for the default. */
   inspectorWidth: number | null;
   inspectorTab: InspectorTab;
-  /** The History's search. */
+  /** The text in the History's search field. */
   eventText: string;
   showsRoutine: boolean;
   /** The action and the step that the user has opened. They outlast a visit to the inspector. */

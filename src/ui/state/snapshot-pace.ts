@@ -1,4 +1,4 @@
-/** Decides how few snapshots the page can do with. Each costs it a frame, and a calm cluster has little to tell. */
+/** Decides how rarely the worker may send snapshots. Each costs the page a frame, and a calm cluster changes little. */
 import type { SnapshotPace } from '../../protocol/worker-messages.ts';
 import { useCluster } from './cluster-store.ts';
 
@@ -8,13 +8,13 @@ const HIDDEN: SnapshotPace = { routineMs: 2000, clockMs: 2000 };
 
 let selfMovingViews = 0;
 
-/** For a view that moves by browser animations and asks for the ticks that it needs. Returns a function that ends it. */
+/** Registers a view that animates itself and so needs fewer snapshots. Returns a function that unregisters it. */
 export function allowFewerSnapshots(): () => void {
   selfMovingViews++;
   return () => void selfMovingViews--;
 }
 
-/** Undefined: the page wants every change, as in slow motion. */
+/** Returns the intervals between snapshots, or undefined if the page wants every change, as in slow motion. */
 export function snapshotPace(): SnapshotPace | undefined {
   if (document.hidden) return HIDDEN;
   return selfMovingViews > 0 && useCluster.getState().time.rate >= 1 ? CALM : undefined;

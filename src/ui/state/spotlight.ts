@@ -1,4 +1,4 @@
-/** The objects that a lesson makes stand out in the picture, by name. */
+/** Stores the names of the objects that a lesson highlights in the views. */
 import { create } from 'zustand';
 
 interface SpotlightState {
@@ -13,5 +13,5 @@ export const useSpotlight = create<SpotlightState>()(() => ({ names: [], pointed
 export const spotlightObjects = (names: readonly string[]): void => useSpotlight.setState({ names });
 export const pointAtName = (pointed: string | null): void => useSpotlight.setState({ pointed });
 
-/** A lesson's step brings a new text, so no name has the pointer. */
+/** Highlights a new step's objects. It clears `pointed`, because the text under the pointer is replaced. */
 export const spotlightStep = (names: readonly string[]): void => useSpotlight.setState({ names, pointed: null });

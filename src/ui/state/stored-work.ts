@@ -7,14 +7,14 @@ import { useCluster } from './cluster-store.ts';
 import { readSetting } from './settings.ts';
 import { call, send } from './worker-client.ts';
 
-/** The one with the latest action comes first. Other students' work is left out. */
+/** Lists the autosaves, most recently used first. Those of other students are left out. */
 export async function storedWork(): Promise<AutosaveSummary[]> {
   // A first visit has none, and can show a lesson's text before the engine has arrived.
   if (!isAutosaved() || (useCluster.getState().entry ?? readSetting(LAST_CLUSTER_KEY)) === null) return [];
   return (await call({ call: 'kept', ask: 'list' })).list.filter(({ student }) => !isAbsent(student));
 }
 
-/** The user has done something that is no input of the cluster, such as answering a question. */
+/** Tells autosave of user work that is no input to the cluster, such as answering a question. */
 export function noteUserWork(): void {
   const { entry } = useCluster.getState();
   if (entry !== null && isAutosaved()) send({ type: 'acted', entry, isChange: true });

@@ -1,4 +1,4 @@
-/** The user's choices about stories, and which story the caption shows. */
+/** Stores the pause modes and dismissed recaps of stories, which narrate the effects of an action in the caption. */
 import { create } from 'zustand';
 import type { EventId } from '../../protocol/events.ts';
 import type { StoryView } from '../../protocol/story.ts';

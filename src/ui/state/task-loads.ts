@@ -1,12 +1,12 @@
-/** Reads and words how busy the tasks with a CPU cost are, for all pictures alike. */
+/** Reads and formats the CPU load and queue length of tasks, for all views. */
 import { t } from '@lingui/core/macro';
 import { rowWith } from '../../protocol/row-positions.ts';
 import type { MachineView, Snapshot } from '../../protocol/snapshot.ts';
 import type { TaskLoad } from '../../protocol/task-load.ts';
 
-/** A worker that never rests still loses a moment between two items. */
+/** A task counts as saturated from this share on, because even a fully busy one idles briefly between two items. */
 const FULL_FROM = 0.97;
-/** Shorter queues come and go at any load, so their figure would only blink. */
+/** A queue is shown from this length on. Shorter ones come and go at any load, so their count would flicker. */
 export const LONG_QUEUE = 3;
 
 const containerOf = ({ container }: TaskLoad): string => container;

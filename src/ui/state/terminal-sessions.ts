@@ -13,7 +13,7 @@ import { onCommandRun, onTerminalOutput, send } from './worker-client.ts';
 /** Receives a host's output; in practice an xterm. */
 export interface TerminalSink {
   write(data: string): void;
-  /** Called within the replay, where a command began that no sink has seen. */
+  /** Called while the history is replayed, at the start of a command that no sink has seen. */
   markCommand?(): void;
 }
 
@@ -21,7 +21,7 @@ interface Session {
   sink: TerminalSink | null;
   /** The most recent output, which is replayed into a new xterm. */
   history: string;
-  /** The position of that command in the history, and the dock's count of lowerings when it began. */
+  /** Where such a command begins in `history`, and the dock's `lowerings` at that time. */
   unseenCommand?: { at: number; lowerings: number } | undefined;
   columns: number;
   rows: number;
@@ -34,7 +34,6 @@ const sessions = new Map<string, Session>();
 /** Size of a terminal before its xterm has measured the panel. */
 let defaultSize = { columns: 118, rows: 11 };
 
-/** Starts to listen; called once. */
 export function startTerminals(): void {
   onTerminalOutput((host, data) => {
     const session = ensureSession(host);
@@ -66,7 +65,6 @@ export function takeFocusRequest(host: string): boolean {
   return true;
 }
 
-/** Returns the size of a host's terminal. */
 export function terminalSize(host: string): { columns: number; rows: number } {
   const { columns, rows } = sessions.get(host) ?? defaultSize;
   return { columns, rows };
@@ -125,7 +123,7 @@ function withinCap(history: string): string {
 /** Alt-P as terminals send it. It previews the effect of the current line. */
 export const PREVIEW_KEY = '\x1bp';
 
-/** A lesson's goals count the requests that the cluster has seen. */
+/** Makes a lesson's connections use the real cluster even while time is paused, because its goals count them. */
 function liveReads(): { live?: LiveReads } {
   return ['lesson', 'homework'].includes(useActivity.getState().activity.kind) ? { live: 'connections' } : {};
 }

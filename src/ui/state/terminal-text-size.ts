@@ -1,4 +1,4 @@
-/** The size of the terminal's text, as a factor. A desk and a projector need different ones, so each is remembered. */
+/** Stores the scale of the terminal's text, separately for the dock and for presentation mode. */
 import { create } from 'zustand';
 import { useProjectedTerminal } from './projected-terminal.ts';
 import { readSetting, writeSetting } from './settings.ts';

@@ -33,7 +33,6 @@ export function startPresentationMode(): void {
   useSettings.subscribe(({ presentationMode }) => apply(presentationMode));
 }
 
-/** Applies and remembers the user's choice. */
 export function chooseTheme(theme: Theme): void {
   writeSetting(setting, theme);
   useCluster.getState().setTheme(theme);

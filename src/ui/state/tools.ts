@@ -1,4 +1,4 @@
-/** The state of the tools that act on the picture: the active drawing tool, the link panel and the map's zoom. */
+/** The state of the pointer tools (partition and lasso), the network link panel, and the map's zoom. */
 import { create } from 'zustand';
 import { useCluster } from './cluster-store.ts';
 import type { View } from './geometry.ts';

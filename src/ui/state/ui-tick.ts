@@ -1,6 +1,6 @@
 /**
- * A shared tick for the controls that follow the virtual clock. It comes with the snapshots, so that the page is laid out once
- * for all of it, and in between only if a control asks for it. It stops while time is paused and nothing changes.
+ * A shared tick for the controls that show the virtual clock. It coincides with snapshots, so that the page is laid out
+ * once for both, and comes in between only on request. It stops while time is paused and nothing changes.
  */
 import type { Micros } from '../../protocol/events.ts';
 import { useCluster } from './cluster-store.ts';
@@ -25,13 +25,13 @@ export function tickWithin(ms: number = TICK_MS.usual): void {
   timer = setTimeout(tick, ms);
 }
 
-/** Asks for a tick when this much virtual time has been played, or a little later if that lets it come with a snapshot. */
+/** Asks for a tick after this much virtual time, or a little later if it can then come with a snapshot. */
 export function tickAfter(span: Micros): void {
   const { playing, rate } = useCluster.getState().time;
   if (playing) tickWithin(Math.min(TICK_MS.most, span / 1000 / rate + TICK_MS.usual));
 }
 
-/** Runs ahead of its frame, because an animation that starts or ends within a frame costs a second one. */
+/** Runs the callbacks before the frame, because an animation that starts or ends within one costs a second frame. */
 function tick(): void {
   clearTimeout(timer);
   if (document.hidden) return document.addEventListener('visibilitychange', tick, { once: true });

@@ -1,4 +1,4 @@
-/** Work that exists only in this page. The browser asks before the user leaves it. */
+/** Makes the browser ask before the user leaves a page that has unsaved work. */
 
 const checks = new Set<() => boolean>();
 

@@ -1,11 +1,11 @@
-/** A browser animation between two virtual times. It runs off the main thread, and the playhead sets its time and rate. */
+/** Wraps a Web Animation that spans two virtual times. It runs off the main thread, in step with the virtual clock. */
 import type { Micros } from '../../protocol/events.ts';
 
 /** Its length on its own timeline. The playback rate fits that to the virtual time span. */
 const LENGTH = 1000;
-/** Chromium runs several frames on the main thread when an animation ends. So it holds its last keyframe, and a tick cancels it. */
+/** The animation holds its last keyframe until it is cancelled, because ending costs Chromium main-thread frames. */
 const HOLD_FACTOR = 3;
-/** The time that a page's clock may differ from the animation before that is corrected, on screen. */
+/** The animation is resynchronised when it is this far off the clock, in real time. */
 const TOLERANCE_MS = 50;
 
 export class VirtualAnimation {

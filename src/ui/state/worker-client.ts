@@ -1,7 +1,7 @@
 /**
- * The page's side of the worker protocol: it makes calls, sends one-way messages, and puts what the worker pushes into
- * the store. It confirms each snapshot once it is drawn, and only then does the worker send the next, so a slow page
- * gets fewer snapshots and never a backlog.
+ * The page's side of the worker protocol: it makes calls, sends one-way messages, and stores what the worker pushes. It
+ * confirms each snapshot once it is drawn, and only then gets the next, so a slow page never has a backlog.
+ * `onSession`, `onFaultCaused`, `onTerminalOutput` and `onCommandRun` return a function that unsubscribes.
  */
 
 import type { ObjectRef, TraceEvent } from '../../protocol/events.ts';
@@ -76,7 +76,6 @@ export function openComparisonPort(port: MessagePort): void {
 
 const sessionListeners = new Set<(result: PageCallResult<'open'>) => void>();
 
-/** Listens for the outcome of opening a session. Returns a function that unsubscribes. */
 export function onSession(listener: (result: PageCallResult<'open'>) => void): () => void {
   sessionListeners.add(listener);
   return () => sessionListeners.delete(listener);
@@ -85,9 +84,7 @@ export function onSession(listener: (result: PageCallResult<'open'>) => void): (
 /** The recorded cluster that is on screen while the worker is still creating it. */
 let awaited: FirstWorld['world'] | null = null;
 
-/**
- * Shows the snapshot that was recorded at build time. Its clock starts once the worker has created the same cluster.
- */
+/** Shows the snapshot that was recorded at build time. Its clock starts once the worker has the same cluster. */
 export function showFirstSnapshot({ world, events }: FirstWorld): void {
   awaited = world;
   useCluster.getState().showRecorded(world.snapshot, world.time, world.start, unpackEvents(events));
@@ -144,7 +141,7 @@ export const isReplacingCluster = (): boolean =>
     ({ kind, sessionNumber }) => kind === 'open' && sessionNumber === useCluster.getState().sessionNumber,
   );
 
-/** Loads another cluster and resolves when its first snapshot is in the store. `clients` sends traffic to its published ports. */
+/** Loads a cluster, and resolves once its first snapshot is stored. `clients` sends traffic to its published ports. */
 export async function loadScenario(
   start: Start | string,
   { clients = false, paused = false }: { clients?: OpeningClients; paused?: boolean } = {},
@@ -161,13 +158,12 @@ export async function causeFault(fault: Fault, { continues = false } = {}): Prom
 
 const faultListeners = new Set<(fault: Fault) => void>();
 
-/** Listens for the faults that the page injects. Returns a function that unsubscribes. */
 export function onFaultCaused(listener: (fault: Fault) => void): () => void {
   faultListeners.add(listener);
   return () => faultListeners.delete(listener);
 }
 
-/** Asks the worker to pause, play or change the pace. Play is ignored during a lesson's setup, whose step sets the time. */
+/** Asks the worker to pause, play or change the pace. Play is ignored during a lesson's setup. */
 export function requestPlayback(wanted: TimeRequest): void {
   const request = wanted.playing && isHeldForSetup() ? { ...wanted, playing: false } : wanted;
   useCluster.getState().requestTime(request);
@@ -194,7 +190,6 @@ export async function revealWithheld(): Promise<void> {
   if (useCluster.getState().sessionNumber === sessionNumber) useCluster.getState().reveal(events);
 }
 
-/** Listens for terminal output. Returns a function that unsubscribes. */
 export function onTerminalOutput(listener: (host: string, data: string) => void): () => void {
   terminalListeners.add(listener);
   return () => terminalListeners.delete(listener);
@@ -202,7 +197,6 @@ export function onTerminalOutput(listener: (host: string, data: string) => void)
 
 const commandListeners = new Set<(host: string, command: string) => void>();
 
-/** Listens for the command lines that are run. Returns a function that unsubscribes. */
 export function onCommandRun(listener: (host: string, command: string) => void): () => void {
   commandListeners.add(listener);
   return () => commandListeners.delete(listener);
@@ -321,7 +315,7 @@ function sendDrawn(): void {
 
 function confirmDrawn(sequence: number): void {
   drawnSequence = sequence;
-  // In the paused past, a snapshot answers the user, who may be dragging the playhead.
+  // A paused view of the past confirms at once, because the user may be dragging the playhead.
   const { playing, newest } = useCluster.getState().time;
   if (!playing && newest !== null) return sendDrawn();
   if (confirming) return;

@@ -1,7 +1,6 @@
 /**
- * The page's one activity: free play, a lesson, homework, a lab sheet, a talk or a comparison. The layout, the address
- * and the tab's title follow from it. The code of each kind keeps its position here, and `switching.ts` moves between
- * activities.
+ * Stores the activity, which is what the page is being used for: free play, a lesson, homework, a lab sheet, a talk or
+ * a comparison. The layout, the URL and the tab's title follow from it. `switching.ts` moves between activities.
  */
 import { create } from 'zustand';
 import type { SavedView } from '../../../protocol/autosave.ts';
@@ -24,17 +23,17 @@ export interface ActivityState extends ActivityRecord {
   /** The activity is changing its cluster by itself, as it also does while it is `preparing`. */
   isScripted: boolean;
   resumed: Resumption | null;
-  /** Says what has become of a lesson or sheet since the user's last visit. */
+  /** A message for the user on how the lesson or sheet has changed since their last visit. */
   note: string;
   /** Aborted when the activity ends. */
   signal: AbortSignal;
 }
 
-/** Saved work has been opened in place of what a link or a title names. */
+/** Describes how to begin afresh when saved work was opened instead of the lesson or sheet that the user asked for. */
 export interface Resumption {
-  /** Opens what was named, if the work turns out to be unusable. */
+  /** Opens what the user asked for. It is called if the saved work turns out to be unusable. */
   begin(): Promise<unknown>;
-  /** Absent for homework and tests, whose answers stand. */
+  /** Starts over. It is absent for homework and tests, whose answers are final. */
   startOver?(): Promise<unknown>;
 }
 
@@ -68,7 +67,7 @@ export const recordOf = ({ activity, cluster, home, replaced, undone }: Activity
 const isLesson = ({ activity }: ActivityState): boolean => ['lesson', 'homework', 'sheet'].includes(activity.kind);
 const isTalk = ({ activity }: ActivityState): boolean => activity.kind === 'talk';
 
-/** Returns true while a lesson leads the page, also as homework, or a lab sheet does. The figure of a lesson's page is drawn as in the lesson. */
+/** Returns true during a lesson, homework or a lab sheet, and in the cluster embedded in a lesson's web page. */
 export const useHasLesson = (): boolean => useActivity(isLesson) || isLessonFigure;
 export const hasLesson = (): boolean => isLesson(useActivity.getState());
 
@@ -109,12 +108,12 @@ export function moveActivity(activity: Activity, title = useActivity.getState().
   useActivity.setState({ activity, title });
 }
 
-/** A talk decides with each of its stops which cluster is its own, and whether it drives that cluster. */
+/** Updates a talk's position. Each of its stops has its own cluster, which the talk may or may not control. */
 export function moveTalk(stop: Pick<ActivityState, 'activity' | 'cluster' | 'title' | 'isScripted'>): void {
   useActivity.setState(stop);
 }
 
-/** The code of a saved activity has taken over, in whichever phase. */
+/** Marks a resumed activity as `preparing`, whatever its phase was. */
 export const prepareResumedActivity = (title: string): void => useActivity.setState({ title, phase: 'preparing' });
 
 /** The activity is about to replace its cluster. Until it is ready again, a reload returns to the old one. */
@@ -122,14 +121,14 @@ export function prepareActivity(): void {
   if (useActivity.getState().phase === 'ready') useActivity.setState({ phase: 'preparing' });
 }
 
-/** Notes the activity's position. The cluster that is shown becomes its own, unless `change` names another. */
+/** Marks the activity as `ready`. The cluster that is shown becomes its own, unless `change` names another. */
 export function settleActivity(
   change: Partial<Pick<ActivityState, 'cluster' | 'details'>> & { activity?: Activity } = {},
 ): void {
   useActivity.setState({ phase: 'ready', hidesCluster: false, cluster: useCluster.getState().entry, ...change });
 }
 
-// The engine has taken over from the recorded first snapshot, or the cluster continues in a copy of its entry.
+// Follows a change of the cluster's autosave id, as when the engine has loaded or the entry has been copied.
 useCluster.subscribe(({ entry, sessionNumber }, before) => {
   if (entry === before.entry || sessionNumber !== before.sessionNumber) return;
   const { phase, cluster } = useActivity.getState();

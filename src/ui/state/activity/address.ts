@@ -1,9 +1,9 @@
-/** Names an activity in the page's address, and reads it back. */
+/** Converts between an activity (such as a lesson at a step) and the query parameters of the page's URL. */
 import { lessonInUrl, parameterIn, sessionInUrl, sheetInUrl } from '../requested-session.ts';
 import type { Activity } from './record.ts';
 
 const OF_ACTIVITY = ['step', 'homework', 'sheet', 'talk', 'scene', 'stop', 'compare'];
-/** These describe the cluster that the page opened with. */
+/** These parameters describe the cluster that the page opened with. */
 const OF_CLUSTER = ['start', 'visitors', 'simulate', 'view', 'lens', 'paused', 'play', 'filter'];
 
 /** Reads a parameter that counts from 1. */
@@ -51,7 +51,7 @@ function parametersOf(activity: Activity): Record<string, string | number | unde
   }
 }
 
-/** Returns the page's address with this activity. With `isOtherCluster`, it no longer names the cluster that it opened. */
+/** Returns the URL `page` with this activity. `isOtherCluster` drops the parameters of the initial cluster. */
 export function addressOf(activity: Activity, page: string, isOtherCluster: boolean): string {
   const url = new URL(page);
   // The address of a lesson's file stays until that has been fetched.

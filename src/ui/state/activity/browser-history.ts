@@ -1,10 +1,12 @@
-/** Keeps the activity's record and address in the browser's history. A framed page adds no entry to its host's. */
+/** Mirrors the current activity in the browser's history and URL. In an iframe, it adds no history entries. */
 import { recordOf, useActivity } from './activity.ts';
 import { addressOf } from './address.ts';
 import { hasHistory, isAutosaved } from './first-record.ts';
 import type { ActivityRecord } from './record.ts';
 
-/** `push` adds an entry, and `replace` takes the current one. `revisit` does so too, and keeps the address of its cluster. */
+/**
+ * `push` adds an entry, and `replace` overwrites the current one. `revisit` overwrites it, but keeps the cluster's URL.
+ */
 export type HistoryMove = 'push' | 'replace' | 'revisit';
 
 /** The signal of the activity that the current entry belongs to. */
@@ -13,7 +15,7 @@ let owner: AbortSignal | null = null;
 let isLeft = false;
 let written = '';
 
-/** Gives the current activity an entry, which follows it from now on. */
+/** Gives the current activity a history entry, which is updated whenever the activity changes. */
 export function enterHistory(move: HistoryMove): void {
   // A pasted link has its entry already.
   const isPasted = move === 'push' && isLeft;

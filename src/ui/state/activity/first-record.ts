@@ -1,20 +1,20 @@
-/** Reads from the browser what `whatOpens` needs to decide how a page load begins. */
+/** Reads the URL, the history state and web storage on a page load, to decide which activity and cluster to open. */
 import { isScormPackage } from '../is-scorm-package.ts';
 import { servedSession } from '../server-connection.ts';
 import { type ActivityRecord, readRecord } from './record.ts';
 import { NO_RECENT_WORK, type Opening, whatOpens } from './what-opens.ts';
 
-/** Holds this tab's cluster in `sessionStorage`, and the one of the user's last action in `localStorage`. */
+/** Holds an autosave id: this tab's in `sessionStorage`, and that of the user's last action in `localStorage`. */
 export const LAST_CLUSTER_KEY = 'swarmscope.kept';
-/** Holds the cluster of free play in which the user has acted last. */
+/** Holds the autosave id of the free-play cluster in which the user last acted. */
 export const HOME_CLUSTER_KEY = 'swarmscope.home';
-/** Carries the record to the page in another language. */
+/** Carries the activity across the page load that changes the language. */
 const HANDOVER_KEY = 'swarmscope.handover';
 
-/** A served cluster lives in its server, and a learning platform owns its frame's address. */
+/** Returns false if the page must not use the browser's history: for a served cluster, and in a SCORM package. */
 export const hasHistory = (): boolean => servedSession() === null && !isScormPackage();
 
-/** An embedded page saves nothing, and a learning platform's students may share a browser. */
+/** Returns false also for an embedded page. SCORM packages save nothing because students may share a browser. */
 export const isAutosaved = (): boolean => hasHistory() && !new URLSearchParams(location.search).has('embed');
 
 export const recordInHistory = (): ActivityRecord | null => readRecord(history.state?.record);

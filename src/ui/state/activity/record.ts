@@ -1,4 +1,4 @@
-/** The record of an activity, as an entry of the browser's history and an autosave hold it. */
+/** Defines the activity (what the page is being used for) as the browser's history and autosaves store it. */
 import type { Talk } from '../../../course/talks/talk.ts';
 import type { SavedView } from '../../../protocol/autosave.ts';
 import { fieldsOf } from '../../../protocol/untrusted.ts';
@@ -12,7 +12,7 @@ export type Activity =
   | { kind: 'lesson'; lesson: string; step?: number }
   /** An address names only the assignment. */
   | { kind: 'homework'; assignment: string; student?: string; item?: string; lesson?: string }
-  /** `address` is empty for a file or pasted text, which only the autosave has. `at` counts the blocks that have been read. */
+  /** `address` is empty for a file or pasted text, which only the autosave has. `at` counts the blocks read. */
   | {
       kind: 'sheet';
       address: string;
@@ -44,9 +44,9 @@ export interface ActivityRecord {
   cluster: string | null;
   /** The entry of the cluster to which leaving the activity returns. */
   home: string | null;
-  /** Oldest first. */
+  /** The clusters that Undo can bring back, oldest first. */
   replaced: readonly Replacement[];
-  /** Redo takes the last. */
+  /** The clusters that Redo can bring back. It takes the last. */
   undone: readonly Replacement[];
 }
 
@@ -75,11 +75,8 @@ export function readRecord(saved: unknown): ActivityRecord | null {
 /** Returns the activity that was saved with a cluster. Earlier releases saved only the fields of a lesson. */
 export function recordIn(view: SavedView): ActivityRecord {
   const { assignment } = fieldsOf(view.assigned);
-  const activity: Activity =
-    typeof assignment === 'string'
-      ? { kind: 'homework', assignment }
-      : typeof view.lesson === 'string'
-        ? { kind: 'lesson', lesson: view.lesson }
-        : FREE_PLAY.activity;
+  let activity: Activity = FREE_PLAY.activity;
+  if (typeof assignment === 'string') activity = { kind: 'homework', assignment };
+  else if (typeof view.lesson === 'string') activity = { kind: 'lesson', lesson: view.lesson };
   return readRecord(view.record) ?? { ...FREE_PLAY, activity };
 }

@@ -1,7 +1,7 @@
 /**
- * Switches between activities. Every switch is a `transition`, which aborts the signal of the activity that is left. That
- * one keeps its cluster in its own autosave entry, so that Back, Forward and leaving can reopen it. Nothing of one
- * activity is ever saved with the cluster of another.
+ * Switches between activities (free play, a lesson, a talk and so on). Every switch is a `transition`, which aborts the
+ * signal of the old activity. Each activity has its cluster in its own autosave entry, so that Back, Forward and
+ * leaving can reopen it, and no data of one activity is saved with the cluster of another.
  */
 
 import type { AutosaveSummary, SavedView } from '../../../protocol/autosave.ts';
@@ -27,17 +27,17 @@ export type Runner = (record: ActivityRecord, view: SavedView | null, signal: Ab
 
 let run: Runner = async () => {};
 
-/** The code of the activities is in the layers above. */
+/** Injects the function that runs activities, which lives in a layer that this module must not import. */
 export function setRunner(runner: Runner): void {
   run = runner;
 }
 
-/** The cluster is not replaced before the result has settled. */
+/** Cleans up after an activity. The cluster is not replaced until its promise has settled. */
 type Ending = (isClusterGone: boolean) => Promise<unknown> | undefined;
 
 let life = { controller: new AbortController(), endings: [] as Ending[] };
 
-/** Runs once, when the current activity ends and its signal has been aborted. */
+/** Registers a cleanup, which runs once, after the current activity's signal has been aborted. */
 export function atActivityEnd(ending: Ending): void {
   life.endings.push(ending);
 }
@@ -67,7 +67,8 @@ export function transition(
   record: ActivityRecord,
   { move, isClusterGone = false, ...state }: TransitionOptions,
 ): Transition {
-  const [left, { controller, endings }] = [get().activity, life];
+  const left = get().activity;
+  const { controller, endings } = life;
   const { kind } = record.activity;
   life = { controller: new AbortController(), endings: [] };
   const { signal } = life.controller;
@@ -86,7 +87,7 @@ export function duringActivity<Value>(work: (signal: AbortSignal) => Promise<Val
   return abortable(signal, () => work(signal));
 }
 
-/** The recorded first cluster gets its autosave entry only when the engine takes over. */
+/** Sets the cluster to return to. The prerecorded first cluster has no autosave id until the engine has loaded. */
 async function awaitHome(): Promise<void> {
   await storeUntil(() => !useCluster.getState().isRecorded);
   if (get().activity.kind !== 'free') noteHome(get().home ?? useCluster.getState().entry);
@@ -95,7 +96,7 @@ async function awaitHome(): Promise<void> {
 const homeOf = ({ activity, cluster, home }: ActivityRecord): string | null =>
   activity.kind === 'free' ? cluster : home;
 
-/** Begins an activity that the caller runs. It becomes a new entry of the browser's history, unless it repeats the current one. */
+/** Begins an activity that the caller runs. It gets a new history entry, unless it repeats the current one. */
 export function enterActivity(activity: Activity, title: string, isRepeated = false): Transition {
   const before = get();
   const wasRequested = before.phase === 'requested' && before.activity.kind === activity.kind;
@@ -141,7 +142,7 @@ export function goTo(record: ActivityRecord, move: HistoryMove, state: Partial<t
   });
 }
 
-/** Returns null if the entry is gone. Any other reason is shown in a notice. */
+/** Opens an autosave and returns its page state, or null. A notice reports any failure but a missing entry. */
 async function reopen(cluster: string): Promise<SavedView | null> {
   const { kept } = await call({ call: 'open', moment: { copy: cluster } });
   if (kept?.is !== 'here') return null;

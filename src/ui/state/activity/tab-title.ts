@@ -1,4 +1,4 @@
-/** The title of the browser's tab. It names the activity, after what is wrong in the cluster. */
+/** Sets the browser tab's title to the cluster's problem, if any, followed by the activity's title. */
 import { useActivity } from './activity.ts';
 
 const APP_NAME = 'Swarmscope';
@@ -12,7 +12,7 @@ function show(): void {
   document.title = parts.length > 0 ? [...parts, APP_NAME].join(' · ') : plainTitle;
 }
 
-/** `words` lead the title, because a narrow tab shows only its beginning. */
+/** The status comes first in the title, because a narrow tab shows only its beginning. */
 export function setTabStatus(words: string): void {
   status = words;
   show();

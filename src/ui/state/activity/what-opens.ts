@@ -1,7 +1,7 @@
 /**
- * Decides what a page load opens, before anything is restored. Reload, Back and Forward restore their entry of the
- * browser's history. Otherwise a link always wins, and only a plain address continues the last work. If the link names a
- * lesson or a sheet, `workOn` picks the user's work on it, as soon as it is known which one that is.
+ * Decides which activity and cluster a page load opens. Reload, Back and Forward restore their history entry. Otherwise
+ * a link wins, and only a plain URL continues the last work. If the link names a lesson or a sheet, `findSavedWork` later
+ * picks the user's saved work on it.
  */
 import { assignmentInUrl, sessionInUrl } from '../requested-session.ts';
 import { activityInAddress } from './address.ts';
@@ -16,11 +16,11 @@ export interface Visit {
 
 /** Ids of autosave entries. */
 export interface RecentWork {
-  /** This tab's, after a reload. Only an earlier release leaves a tab with one and without a record. */
+  /** This tab's entry, after a reload. It matters only for tabs of an earlier release, which have no record. */
   own: string | null;
   /** The one in which the user has acted last. */
   last: string | null;
-  /** The same among those of free play. */
+  /** The free-play entry in which the user has acted last. */
   home: string | null;
 }
 
@@ -28,7 +28,7 @@ export const NO_RECENT_WORK: RecentWork = { own: null, last: null, home: null };
 
 export interface Opening {
   record: ActivityRecord;
-  /** The saved work to open first. */
+  /** What to open first: the first available of some autosave ids, an autosave or its copy, or a share link. */
   from: { kept: string[] } | { copy: string } | { link: string } | null;
   /** The activity is the one that was saved with the cluster, and `record` applies only if none opens. */
   followsAutosave: boolean;

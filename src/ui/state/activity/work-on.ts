@@ -1,9 +1,9 @@
-/** Picks the saved work that a lesson, an item of homework or a lab sheet resumes, however it was asked for. */
+/** Finds the autosave from which a lesson, an item of homework or a lab sheet resumes. */
 import { type AutosaveSummary, hasWork } from '../../../protocol/autosave.ts';
 import { fieldsOf } from '../../../protocol/untrusted.ts';
 import { type ActivityOf, recordIn } from './record.ts';
 
-/** `text` is missing if the sheet could not be fetched, or if only its shared `moment` counts. */
+/** `text` is missing if the sheet could not be fetched, or if only the digest of its share link (`moment`) counts. */
 export type NamedSheet = ActivityOf<'sheet'> & { text?: string; title?: string };
 
 export type Named = ActivityOf<'lesson' | 'homework'> | NamedSheet;
