@@ -1,6 +1,6 @@
 /**
- * The autosave entries as one tab sees them: the stored ones, and its own that the store has refused. Those stay in
- * memory, where they can be listed and opened, until a write succeeds. Each cluster that is loaded gets its own entry.
+ * Reads and writes one tab's autosave entries. Each loaded cluster gets its own. An entry that the store has refused
+ * stays in memory, where it can be listed and opened, until a write succeeds.
  */
 import { type AutosaveSummary, hasWork } from '../../protocol/autosave.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
@@ -12,7 +12,7 @@ import type { AutosaveStore } from './autosave-store.ts';
 import { lockEntry, lockedEntries } from './entry-locks.ts';
 import { type AutosaveState, EntryWriter } from './entry-writer.ts';
 
-/** The browser's history can lead back to a cluster in which only time has passed, so this many of them are kept. */
+/** This many entries without user work are kept, because Back can return to them. */
 const KEPT_UNUSED = 12;
 
 export abstract class TabEntries {
@@ -22,7 +22,7 @@ export abstract class TabEntries {
   protected current: EntryWriter | null = null;
   /** An entry that is being replayed. Until it is owned, this tab still writes to its previous entry. */
   #taken: EntryWriter | null = null;
-  /** Those two, and the ones that have been left but are not saved yet. */
+  /** The entries that this tab holds: the two above, and those that it has left but not yet saved. */
   readonly #held = new Set<EntryWriter>();
   /** Serialises writes. It never rejects. */
   #writing: Promise<void> = Promise.resolve();
@@ -35,7 +35,10 @@ export abstract class TabEntries {
   /** Reports that the store could not be read or written. */
   protected abstract onFailure(error: unknown): void;
 
-  /** The current entry has got a new id, because another tab has worked under the old one. That has this tab's work up to `sharedUpTo`. */
+  /**
+   * Reports that the current entry has a new id, because another tab has worked under the old one. The old entry has
+   * this tab's work up to `sharedUpTo`.
+   */
   protected abstract onMoved(id: string, sharedUpTo: number): void;
 
   protected get hasUnsaved(): boolean {
@@ -43,9 +46,10 @@ export abstract class TabEntries {
   }
 
   usesFallbackStore(): Promise<boolean> {
-    return this.#orElse(this.#store.usesFallback(), false);
+    return this.#withFallback(this.#store.usesFallback(), false);
   }
 
+  /** Locks and reads the first available entry. With `orCopy`, one that another tab has locked is read as a copy. */
   async take(
     ids: readonly string[],
     orCopy: boolean,
@@ -68,6 +72,7 @@ export abstract class TabEntries {
     return { restored: null, missed };
   }
 
+  /** Makes the entry from `take` the current one, if its replay can continue it. */
   own({ id, session, head }: RestoredEntry, match: ReplayReport['match']): void {
     const entry = this.#taken;
     if (!entry) return;
@@ -84,14 +89,14 @@ export abstract class TabEntries {
   release(): void {
     const entry = this.#taken;
     this.#taken = null;
-    if (entry) void this.#queue(async () => this.#letGo(entry));
+    if (entry) void this.#queue(async () => this.#unlockIfIdle(entry));
   }
 
   /** Lets other tabs, and this one, open the current entry once its writes have committed. */
   protected leaveEntry(): void {
     const entry = this.current;
     this.current = null;
-    if (entry) void this.#queue(async () => this.#letGo(entry));
+    if (entry) void this.#queue(async () => this.#unlockIfIdle(entry));
   }
 
   /** Makes `id` the current entry, and resolves when the write has committed or its failure has been reported. */
@@ -116,7 +121,7 @@ export abstract class TabEntries {
       void this.#queue(async () => {
         if (!entry.isUnsaved || !this.#held.has(entry) || this.#isInUse(entry)) return;
         await this.#write(entry, entry.state!);
-        this.#letGo(entry);
+        this.#unlockIfIdle(entry);
       });
   }
 
@@ -127,10 +132,10 @@ export abstract class TabEntries {
 
   async list(): Promise<AutosaveSummary[]> {
     await this.#writing;
-    return (await this.#all()).filter(({ actedAt, aside }) => actedAt > 0 || aside !== null);
+    return (await this.#summaries()).filter(({ actedAt, aside }) => actedAt > 0 || aside !== null);
   }
 
-  /** An invalid entry is exported raw. */
+  /** Returns an entry as the text of a session file. An invalid entry is exported raw. */
   async text(id: string): Promise<string | null> {
     const found = await this.#read(id);
     if (!found) return null;
@@ -158,11 +163,11 @@ export abstract class TabEntries {
   }
 
   #queue(work: () => Promise<unknown>): Promise<void> {
-    this.#writing = this.#orElse(this.#writing.then(work), null).then(() => {});
+    this.#writing = this.#withFallback(this.#writing.then(work), null).then(() => {});
     return this.#writing;
   }
 
-  #orElse<Value>(request: Promise<Value>, fallback: Value): Promise<Value> {
+  #withFallback<Value>(request: Promise<Value>, fallback: Value): Promise<Value> {
     return request.catch((error: unknown) => {
       this.onFailure(error);
       return fallback;
@@ -178,7 +183,7 @@ export abstract class TabEntries {
     return entry === this.current || entry === this.#taken;
   }
 
-  #letGo(entry: EntryWriter): void {
+  #unlockIfIdle(entry: EntryWriter): void {
     if (entry.isUnsaved || this.#isInUse(entry)) return;
     this.#held.delete(entry);
     entry.unlock();
@@ -189,12 +194,15 @@ export abstract class TabEntries {
   }
 
   async #read(id: string): Promise<StoredEntry | null> {
-    return structuredClone(this.#unsavedEntry(id)?.unsaved) ?? this.#orElse(this.#store.read(id), null);
+    return structuredClone(this.#unsavedEntry(id)?.unsaved) ?? this.#withFallback(this.#store.read(id), null);
   }
 
-  /** The one with the latest action first. */
-  async #all(): Promise<AutosaveSummary[]> {
-    const [stored, locked] = await Promise.all([this.#orElse(this.#store.heads(), []), lockedEntries(this.#locks)]);
+  /** Lists all entries, the one with the latest action first. */
+  async #summaries(): Promise<AutosaveSummary[]> {
+    const [stored, locked] = await Promise.all([
+      this.#withFallback(this.#store.heads(), []),
+      lockedEntries(this.#locks),
+    ]);
     const heads = new Map(stored.map((head) => [head.id, head]));
     for (const { id, unsaved } of this.#held) {
       locked.delete(id);
@@ -209,14 +217,16 @@ export abstract class TabEntries {
     const entry = this.#unsavedEntry(id);
     if (entry) {
       entry.isUnsaved = false;
-      this.#letGo(entry);
+      this.#unlockIfIdle(entry);
     }
     return this.#store.drop(id);
   }
 
   /** Drops older entries without user work, which their scenario can recreate. Only the user deletes other entries. */
   async #dropUnusedEntries(begun: string): Promise<void> {
-    const unused = (await this.#all()).filter((entry) => entry.id !== begun && !entry.elsewhere && !hasWork(entry));
+    const unused = (await this.#summaries()).filter(
+      (entry) => entry.id !== begun && !entry.elsewhere && !hasWork(entry),
+    );
     for (const { id } of unused.sort((a, b) => b.savedAt - a.savedAt).slice(KEPT_UNUSED)) await this.#drop(id);
   }
 }

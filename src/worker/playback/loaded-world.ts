@@ -1,7 +1,6 @@
 /**
- * Owns everything that lives and dies with one simulation: its history, shells and open editors. The code that runs
- * commands is loaded when the first terminal opens, after the first snapshot. Terminal messages are queued here until
- * then.
+ * Owns everything that lives and dies with one simulated cluster (`World`): its history, shells and open editors. The
+ * code that runs commands loads when the first terminal opens, and terminal messages are queued until then.
  */
 import { t } from '@lingui/core/macro';
 import { NO_WORK, type SavedView, type WorkTimes } from '../../protocol/autosave.ts';
@@ -49,7 +48,7 @@ export interface WorldHost {
   crash(error: unknown): void;
 }
 
-/** What saved work brings along besides its history. Only an autosave has more than `shells` and `times`. */
+/** The state that is restored besides the history. Only an autosave has more than `shells` and `times`. */
 export interface Restored {
   shells: SavedShells;
   times?: WorkTimes;
@@ -83,17 +82,16 @@ export class LoadedWorld {
   restoredShells: SavedShells | null;
   /** True if time was running when the user rewound. */
   wasPlaying = true;
-  /** Reset whenever time jumps. */
+  /** The invariant checks, which are reset whenever time jumps. */
   checks = new LiveInvariants();
   readonly #session: WorldHost;
   #runner: CommandRunner | null = null;
   #loading: Promise<CommandRunner> | null = null;
-  readonly #early: TerminalMessage[] = [];
+  readonly #queuedMessages: TerminalMessage[] = [];
   /** The command line that was last entered in a terminal. */
   #lastLine: { host: string; at: Micros } | null = null;
-  /** Called when this simulation is replaced. */
-  readonly #onGone = new Set<() => void>();
-  /** True once this simulation has been replaced. */
+  /** The callbacks for when another simulation replaces this one, which also sets `isGone`. */
+  readonly #onReplaced = new Set<() => void>();
   isGone = false;
 
   /** `from` is a cluster that has just formed, or the history of a session that has been replayed. */
@@ -129,13 +127,13 @@ export class LoadedWorld {
     return this.driver.world.snapshot();
   }
 
-  /** Saved work may come with a branch that has machines of its own. */
+  /** Lists the hosts of all branches, because a restored branch may have hosts that the current one lacks. */
   #hostsOfAllBranches(): Snapshot['machines'][number][] {
     const others = this.travel.branches.flatMap(({ world }) => world.snapshot().machines);
     return [...new Map([...others, ...this.#snapshot.machines].map((machine) => [machine.name, machine])).values()];
   }
 
-  /** The disks that saved work has to carry. */
+  /** The changed files of each host, for saving. */
   get files(): SavedShells['files'] {
     return this.#runner?.changedFiles() ?? this.restoredShells?.files ?? {};
   }
@@ -149,7 +147,7 @@ export class LoadedWorld {
     return { world: this.travel.shown, runner, platform: this.#session.platform };
   }
 
-  /** Asks the moment that is shown, because an input in the past continues from there. */
+  /** Looks at the snapshot that is shown, because an input in the past continues from there. */
   hasHost(host: string): boolean {
     return this.travel.shown.snapshot().machines.some(({ name }) => name === host);
   }
@@ -162,7 +160,7 @@ export class LoadedWorld {
     this.restoredShells = { ...this.restoredShells, files };
   }
 
-  /** Tells the pages. Only a graded challenge records its command lines, because its goals can depend on them. */
+  /** Reports a command to the pages. Only a graded challenge also records it, because its goals can depend on it. */
   noteCommand(host: string, command: string, runningSince?: Micros): void {
     if (this.travel.branch.recording.inputs.some(({ kind }) => kind === 'reseed'))
       this.driver.apply({ kind: 'typed', host, command });
@@ -231,7 +229,7 @@ export class LoadedWorld {
     if (this.restoredShells) terminals.restore(this.restoredShells.screens, this.restoredShells.states);
     this.restoredShells = null;
     if (!this.isGone) {
-      for (const message of this.#early.splice(0)) this.handleTerminal(message);
+      for (const message of this.#queuedMessages.splice(0)) this.handleTerminal(message);
       this.driver.touch();
       session.wake();
     }
@@ -240,13 +238,13 @@ export class LoadedWorld {
 
   /** Resolves when the queued terminal messages have reached the shells. */
   async typed(): Promise<void> {
-    if (this.#early.length > 0) await this.commands();
+    if (this.#queuedMessages.length > 0) await this.commands();
   }
 
   /** Handles a terminal message, or queues it until the command code has loaded. */
   handleTerminal(message: TerminalMessage): void {
     if (!this.terminals) {
-      this.#early.push(message);
+      this.#queuedMessages.push(message);
       void this.commands();
       return;
     }
@@ -263,8 +261,8 @@ export class LoadedWorld {
   whileHere<T>(answer: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       const gone = (): void => reject(new CallError(t`another cluster has been loaded`));
-      this.#onGone.add(gone);
-      const settled = answer.finally(() => this.#onGone.delete(gone));
+      this.#onReplaced.add(gone);
+      const settled = answer.finally(() => this.#onReplaced.delete(gone));
       settled.then((value) => (this.isGone ? gone() : resolve(value)), reject);
     });
   }
@@ -272,7 +270,7 @@ export class LoadedWorld {
   /** Shuts this simulation down, because another one replaces it. */
   leave(): void {
     this.isGone = true;
-    for (const gone of this.#onGone) gone();
+    for (const gone of this.#onReplaced) gone();
   }
 }
 

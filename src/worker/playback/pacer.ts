@@ -1,6 +1,7 @@
 /**
- * Decides how fast virtual time runs against the wall clock. The user chooses a speed. Auto speed then slows down for what would be over
- * in a millisecond (labelled messages, decisions, the steps of a story) and skips waits. Each kind has its own switch.
+ * Decides how fast virtual time runs against the wall clock. The user chooses a speed. Auto speed then slows down for
+ * what would be over in a millisecond (highlighted messages, decisions, the steps of a narrated story) and skips waits.
+ * Each kind has its own switch. A "mood" is the reason for the current limit on the rate.
  */
 
 import { t } from '@lingui/core/macro';
@@ -20,13 +21,13 @@ const DECISION_SPEED = 20;
 /** A real client that waits for a service polls it more often than this. */
 const POLL_MS = 1000;
 
-/** Outside a story, a wait is skipped once nothing has happened for this long. Typing suspends any skipping for as long. */
+/** Outside a story, a wait is skipped after this long without events. Typing suspends skipping for as long. */
 const QUIET_MS = 1200;
 const MAX_SKIP_RATE = 100;
 
 /** Time does not leap after the platform was suspended (a hidden tab, a sleeping laptop). */
 const LONGEST_TICK_MS = 100;
-/** Later ticks catch up on this much wall time, lost to a burst of events or a checkpoint. A longer gap is a suspension. */
+/** Later ticks catch up on this much wall time that was lost to heavy work. A longer gap counts as a suspension. */
 const LONGEST_BACKLOG_MS = 1000;
 
 /** While nothing limits the rate, the limit is rechecked this often in virtual time. */
@@ -53,19 +54,19 @@ export class Pacer {
   readonly #limits = new Map<object, readonly Limit[]>();
   #story = new StoryPace();
   #lastTick: number | null = null;
-  /** The stretches of highlights up to this one began before the latest command. */
+  /** The groups of highlights up to this number began before the latest command, and are no longer slowed down. */
   #hurriedStretch = 0;
   /** The calls of scripts and real clients that await their answers. */
   #callers = 0;
   #polledAt = Number.NEGATIVE_INFINITY;
-  #wall = 0;
+  #wallMs = 0;
   #eventAt = Number.NEGATIVE_INFINITY;
   #typedAt = Number.NEGATIVE_INFINITY;
-  /** While an export steps time, its frames replace the wall clock: this much of them has passed without a notable event. */
+  /** During an export, the frame time since the last notable event, which replaces the wall clock. Otherwise null. */
   #quietFramesMs: number | null = null;
-  #waiting: string | null = null;
+  #awaitedTimer: string | null = null;
   /** The share of the wanted time that recent ticks really played. */
-  #retained = 1;
+  #achievedShare = 1;
   /** The current tick: the wall time since the last one, all that is due, and the rate that it began with. */
   #due = { elapsedMs: 0, totalMs: 0, rate: 0 };
   /** The wall time that the last tick left unplayed. */
@@ -108,23 +109,23 @@ export class Pacer {
     const reason = REASONS[mood];
     if (!this.isOn(reason.change)) return null;
     if (!highlight) return rate;
-    return highlight.stretch > this.#hurriedStretch ? this.#slowed(rate, !('relative' in reason)) : null;
+    return highlight.stretch > this.#hurriedStretch ? this.#slowMotionRate(rate, !('relative' in reason)) : null;
   }
 
   /**
    * Returns the rate of a slow motion, or null if there is to be none. Elections are slow at any speed. Other things
    * shorten with the speed, and are not slowed at all at high speeds.
    */
-  #slowed(rate: number, isVote: boolean): number | null {
+  #slowMotionRate(rate: number, isVote: boolean): number | null {
     if (this.hasCallers || this.#story.isHurried) return null;
     if (isVote) return rate;
     const isPolled = this.#isRecent(this.#polledAt, POLL_MS);
     return isPolled || this.#speed > DECISION_SPEED ? null : rate * Math.max(1, this.#speed);
   }
 
-  /** An export makes way for nobody. */
+  /** Returns true if `wallMs` is recent. During an export it never is, so typing and polling do not change its pace. */
   #isRecent(wallMs: number, withinMs: number): boolean {
-    return this.#quietFramesMs === null && this.#wall - wallMs <= withinMs;
+    return this.#quietFramesMs === null && this.#wallMs - wallMs <= withinMs;
   }
 
   #decide(): Pick<TimeState, 'rate' | 'slowed' | 'skipping'> {
@@ -144,9 +145,9 @@ export class Pacer {
 
     const { pacing, factor } = this.#story;
     if (!pacing) {
-      const quietMs = this.#quietFramesMs ?? this.#wall - this.#eventAt;
+      const quietMs = this.#quietFramesMs ?? this.#wallMs - this.#eventAt;
       const isQuiet = mood === 'calm' && this.isOn('waiting') && quietMs > QUIET_MS;
-      return isQuiet && this.#waiting !== null ? skip(SKIP_FACTOR, this.#waiting) : plain;
+      return isQuiet && this.#awaitedTimer !== null ? skip(SKIP_FACTOR, this.#awaitedTimer) : plain;
     }
     if (pacing.isWait && factor > 1) {
       const maySkip = this.isOn('waiting') && !this.#isRecent(this.#typedAt, QUIET_MS);
@@ -154,7 +155,7 @@ export class Pacer {
     }
     if (!this.isOn(pacing.change) || factor >= 1) return plain;
     const isVote = pacing.isVote === true;
-    const rate = this.#slowed(factor, isVote) ?? base;
+    const rate = this.#slowMotionRate(factor, isVote) ?? base;
     const slowed = isVote ? REASONS.voting.words : pacing.change === 'scheduling' ? REASONS.deciding.words : t`step`;
     return rate < base ? { rate, slowed, skipping: null } : plain;
   }
@@ -175,7 +176,7 @@ export class Pacer {
   /** Something notable has happened, so a wait outside a story is not skipped for a moment. */
   noteEvent(wallMs: number): void {
     this.#eventAt = wallMs;
-    this.#wall = wallMs;
+    this.#wallMs = wallMs;
     this.#quietFramesMs &&= 0;
   }
 
@@ -213,7 +214,7 @@ export class Pacer {
     this.#polledAt = wallMs;
   }
 
-  /** Another moment is shown, whose story is told in full. */
+  /** Resets the pacing after a seek, so that the story at the new time plays in full. */
   noteSeek(): void {
     this.#story = new StoryPace();
     this.#hurriedStretch = 0;
@@ -222,7 +223,7 @@ export class Pacer {
 
   /** Describes what the swarm is waiting for, or null. */
   noteWaiting(what: string | null): void {
-    this.#waiting = what;
+    this.#awaitedTimer = what;
   }
 
   /** Follows the phase of the story that is shown. Returns true if it has a new caption. */
@@ -234,6 +235,7 @@ export class Pacer {
     return this.#decide().skipping !== null;
   }
 
+  /** Sets the limits on the rate that a simulation asks for. */
   notice(limits: readonly Limit[], simulation: object = this): void {
     this.#limits.set(simulation, limits);
   }
@@ -274,9 +276,9 @@ export class Pacer {
     if (this.#playState === 'step pause') this.play();
   }
 
-  /** Starts a tick at wall time `wallMs`. Returns how much wall time it has to play. Without `finish`, all that is due is dropped. */
+  /** Starts a tick, and returns how much wall time it has to play. That time is dropped unless `finish` is called. */
   tick(wallMs: number): number {
-    this.#wall = wallMs;
+    this.#wallMs = wallMs;
     if (this.playing) this.#quietFramesMs = null;
     const elapsed = this.#lastTick === null ? 0 : Math.max(0, wallMs - this.#lastTick);
     this.#lastTick = wallMs;
@@ -310,14 +312,14 @@ export class Pacer {
     const { elapsedMs, totalMs, rate } = this.#due;
     // Slow motion and skips are timed for the viewer, not against the wall clock.
     if (rate === this.#speed) this.#backlogMs = Math.min(LONGEST_BACKLOG_MS, Math.max(0, totalMs - doneMs));
-    this.#retained = this.#retained * 0.9 + Math.min(1, doneMs / (elapsedMs || wantedMs)) * 0.1;
+    this.#achievedShare = this.#achievedShare * 0.9 + Math.min(1, doneMs / (elapsedMs || wantedMs)) * 0.1;
   }
 
   /** `newest` is the time of the branch's live end while the past is shown. */
   state(now: Micros, newest: Micros | null = null): TimeState {
     const { playing, speed, autoSlow, pace } = this;
     const state = { now, newest, playing, speed, autoSlow, pace, ...this.#decide() };
-    if (state.rate !== speed || !playing || this.#retained >= NOTABLE_LAG) return state;
-    return { ...state, rate: Number((speed * this.#retained).toPrecision(2)), slowed: t`CPU limit` };
+    if (state.rate !== speed || !playing || this.#achievedShare >= NOTABLE_LAG) return state;
+    return { ...state, rate: Number((speed * this.#achievedShare).toPrecision(2)), slowed: t`CPU limit` };
   }
 }

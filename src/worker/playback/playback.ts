@@ -1,6 +1,7 @@
 /**
  * Drives time in one simulation: plays at the pacer's rate, advances by a duration or one event, rewinds, and stops at
- * breakpoints. Its `Publisher` sends the result to the pages.
+ * breakpoints. Its `Publisher` sends the result to the pages. The "live end" is the newest time of a branch, and a
+ * "story" is the narration of an action's effects or of a followed request.
  */
 
 import { t } from '@lingui/core/macro';
@@ -36,7 +37,7 @@ export interface PlaybackHost extends PublisherHost {
 }
 
 const PLAY_SLICE = 250_000;
-/** A longer story gets checkpoints all the same, or going back would have to replay all of it. */
+/** A story delays checkpoints for at most this long, or going back would have to replay all of it. */
 const CHECKPOINT_WAITS_FOR: Micros = 60_000_000;
 
 /** How often to check whether the swarm is only waiting for a timer. */
@@ -67,7 +68,7 @@ export class Playback {
   /** The pacer was last told of a story in progress, so it must also be told of its end. */
   #isPacing = false;
   /** The wall time of the next check for an idle wait. */
-  #nextLookAhead = 0;
+  #nextIdleCheckAt = 0;
   /** Part of a microsecond that is still to pass. */
   #fraction = 0;
 
@@ -82,7 +83,7 @@ export class Playback {
     this.alignClock();
     // The first events go out with the first change.
     const events = this.loaded.driver.world.takeEvents();
-    this.#noticePace();
+    this.#resetPace();
     for (const page of this.#host.pages) {
       this.show(page, isOpened);
       page.note(events);
@@ -101,36 +102,36 @@ export class Playback {
     this.#publisher.forgetFrame();
     if (this.#followed) return this.#tickStory(this.#followed, pacer.tick(startedAt));
     this.alignClock();
-    if (!isLed) this.#lookAhead();
+    if (!isLed) this.#checkIdleWait();
     const wantedMs = isLed ? 0 : pacer.tick(startedAt);
     const doneMs = await this.#play(wantedMs, () => platform.wallNow() >= startedAt + budget || !pacer.playing);
     if (!isLed) pacer.finish(wantedMs, doneMs);
     await this.#host.syncFollower();
-    if (!this.#mustNotFreeze) this.loaded.travel.saveCheckpoint(() => platform.wallNow());
+    if (!this.#defersCheckpoint) this.loaded.travel.saveCheckpoint(() => platform.wallNow());
     if (pacer.playing || !this.loaded.travel.isPast) this.lookAround();
     this.flushTerminals();
   }
 
   /** A checkpoint of a large cluster can take seconds, so it waits for the end of a story that is playing. */
-  get #mustNotFreeze(): boolean {
+  get #defersCheckpoint(): boolean {
     const { isLarge, now } = this.loaded.travel.shown;
     const isTelling = this.#storySince !== null && now - this.#storySince < CHECKPOINT_WAITS_FOR;
     return isLarge && isTelling && this.#host.pacer.playing;
   }
 
   /** Periodically tells the pacer which timer the swarm is waiting for. */
-  #lookAhead(): void {
+  #checkIdleWait(): void {
     const { platform, pacer } = this.#host;
     const wall = platform.wallNow();
-    if (!pacer.playing || wall < this.#nextLookAhead) return;
+    if (!pacer.playing || wall < this.#nextIdleCheckAt) return;
     const wasSkipping = pacer.isSkipping;
     pacer.noteWaiting(waitedFor(this.loaded.travel.shown.snapshot()));
     const took = platform.wallNow() - wall;
-    this.#nextLookAhead = wall + Math.max(LOOK_AHEAD_MS, took * 40);
+    this.#nextIdleCheckAt = wall + Math.max(LOOK_AHEAD_MS, took * 40);
     if (pacer.isSkipping !== wasSkipping) this.#host.timeChanged();
   }
 
-  /** Plays one frame of an export while time is paused, and returns the time that is then shown, or a followed request's. Breakpoints are ignored. */
+  /** Plays one frame of an export, ignoring breakpoints. Returns the time then shown, or that of a followed request. */
   async playFrame(ms: number, until?: Micros): Promise<Micros> {
     const { pacer, platform } = this.#host;
     const { driver, travel } = this.loaded;
@@ -171,16 +172,16 @@ export class Playback {
       const slice = this.#wholeMicros(pacer.slice(left, from, nextEventAt));
       const until = Math.max(from, Math.min(from + slice, last, this.pauseAt ?? last));
       let isAttended = false;
-      const stopOn = this.#attending(stops, () => {
+      const stopOn = this.#stopPredicate(stops, () => {
         isAttended = true;
       });
-      const stopWhen = this.#watching();
+      const stopWhen = this.#newHighlightTest();
       const hasNews = (): boolean => isAttended || stopWhen() || pacer.hasCallers !== hasCallers;
       Object.assign(driver, { stopOn, stopWhen });
       if (travel.isPast) travel.playPast(Math.min(until, from + PLAY_SLICE), { stopWhen, ...(stopOn && { stopOn }) });
       else await driver.advance(until, () => mustEnd() || hasNews() || stops.isMet, PLAY_SLICE);
       Object.assign(driver, { stopOn: undefined, stopWhen: undefined });
-      if (this.#stopIfMet() || this.#pauseIfDue()) break;
+      if (this.#pauseAtBreakpoint() || this.#pauseIfDue()) break;
       const { now } = travel.shown;
       left -= Math.max((now - from) / (1000 * rate), 1e-6);
       if (now === from && !hasNews()) break;
@@ -190,7 +191,7 @@ export class Playback {
   }
 
   /** Returns a test for what changes the pace without an event: a new highlight. */
-  #watching(): () => boolean {
+  #newHighlightTest(): () => boolean {
     const { pacer } = this.#host;
     const { shown } = this.loaded.travel;
     const { highlightCount } = shown;
@@ -222,10 +223,10 @@ export class Playback {
       else events += await driver.advance(travel.shown.now < lookBack ? lookBack : until, isOver, ADVANCE_SLICE);
       driver.stopOn = undefined;
       travel.saveCheckpoint(() => platform.wallNow(), travel.shown.now === lookBack);
-      const isStopped = this.#stopIfMet() || stops.isMet;
+      const isStopped = this.#pauseAtBreakpoint() || stops.isMet;
       this.#collectEvents();
       if (!isStopped && !travel.isPast && travel.shown.now < until && platform.wallNow() < pauseAt) continue;
-      this.#notice(false);
+      this.#updatePace(false);
       this.publish();
       this.flushTerminals();
       await this.#host.syncFollower();
@@ -241,7 +242,7 @@ export class Playback {
     };
   }
 
-  /** Advances until a stop condition holds or is met, and returns false if `seconds` pass first. Breakpoints are ignored. */
+  /** Advances until a condition is met, ignoring breakpoints. Returns false if `seconds` pass first. */
   async waitFor(condition: string, seconds: number): Promise<boolean> {
     const awaited = new Breakpoints();
     awaited.set([condition]);
@@ -289,7 +290,7 @@ export class Playback {
   }
 
   /** Returns a predicate that stops at breakpoints, at the events of stories, and at the end of a wait. */
-  #attending({ stopOn }: Breakpoints, note: () => void): AdvanceOptions['stopOn'] {
+  #stopPredicate({ stopOn }: Breakpoints, note: () => void): AdvanceOptions['stopOn'] {
     const { pacer } = this.#host;
     const { watchesStories, isSkipping: skips } = pacer;
     const hasStory = this.#hasStory;
@@ -302,7 +303,7 @@ export class Playback {
   }
 
   /** Pauses and returns true if a breakpoint has been hit. */
-  #stopIfMet(): boolean {
+  #pauseAtBreakpoint(): boolean {
     const stopped = this.#host.breakpoints.take();
     if (!stopped) return false;
     this.#host.pacer.pause();
@@ -487,22 +488,22 @@ export class Playback {
     this.#followed = null;
     this.loaded.checks = new LiveInvariants();
     this.#publisher.forgetFrame();
-    this.#noticePace();
+    this.#resetPace();
     for (const page of this.#host.pages) page.timeChanged = true;
     this.#host.wake();
   }
 
   /** Updates the pace for the time that is shown. The wall time spent on getting there is not caught up. */
-  #noticePace(): void {
+  #resetPace(): void {
     const { pacer, isLed, platform } = this.#host;
     if (!isLed) pacer.noteSeek();
     this.#fraction = 0;
-    this.#notice(false);
+    this.#updatePace(false);
     if (!isLed) pacer.tick(platform.wallNow());
   }
 
   /** Tells the pacer about the shown state. In step-by-step mode, a new caption pauses time if `mayPause` is set. */
-  #notice(mayPause: boolean): void {
+  #updatePace(mayPause: boolean): void {
     const { pacer, isLed } = this.#host;
     const snapshot = this.#publisher.frameSnapshot();
     const { rate } = pacer;
@@ -516,7 +517,7 @@ export class Playback {
     this.#host.timeChanged();
   }
 
-  /** Updates the pace if an event may have changed it. */
+  /** Collects the new events, and updates the pace if one of them may have changed it. */
   lookAround(): void {
     const { pacer, platform } = this.#host;
     const { travel } = this.loaded;
@@ -525,7 +526,7 @@ export class Playback {
     if (fresh.some(isNotable)) pacer.noteEvent(platform.wallNow());
     const matters = (event: TraceEvent): boolean => canChangeMood(event) || concernsStories(event, false);
     const isLimited = pacer.hasLimits || travel.shown.highlights.length > 0;
-    if (isLimited || this.#isPacing || this.#hasStory || fresh.some(matters)) this.#notice(true);
+    if (isLimited || this.#isPacing || this.#hasStory || fresh.some(matters)) this.#updatePace(true);
   }
 
   #collectEvents(): TraceEvent[] {

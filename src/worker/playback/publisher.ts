@@ -1,6 +1,6 @@
 /**
- * Sends one simulation to the pages: its snapshots, no faster than each page draws them, its branches, and the output of
- * its terminals. The invariants are checked on the snapshots that it sends.
+ * Sends one simulation to the pages: its snapshots, no faster than each page draws them, its branches, and the output
+ * of its terminals. The invariants are checked on the snapshots that it sends.
  */
 
 import { t } from '@lingui/core/macro';
@@ -50,7 +50,7 @@ export class Publisher {
   readonly #host: PublisherHost;
   readonly #loaded: LoadedWorld;
   readonly #shown: ShownMoment;
-  /** The last one that the pages were told of. On a copy, it ends without an event. */
+  /** The last published request that ran on a copy of the cluster. No event reports its end, so it is compared. */
   #copiedRequest: TypedRequest | null = null;
   readonly #frame = new FrameSnapshot();
   readonly #throttle = new PublishThrottle();
@@ -67,7 +67,7 @@ export class Publisher {
     this.#shown = shown;
   }
 
-  /** At a paused live end, no later frame would make up for a snapshot that an input has outdated, so none is shared. */
+  /** Returns this frame's cached snapshot, or a fresh one at a paused live end, where no frame would follow. */
   frameSnapshot(): Snapshot {
     const { shown, isPast } = this.#loaded.travel;
     return this.#host.pacer.playing || isPast ? this.#frame.of(shown) : shown.snapshot();
@@ -99,7 +99,7 @@ export class Publisher {
 
   /** The state that is shown, with its findings and its story. */
   snapshot(): Snapshot {
-    return this.#shown.followed?.snapshot ?? this.#explained(this.#loaded.travel.shown.snapshot());
+    return this.#shown.followed?.snapshot ?? this.#withDiagnosis(this.#loaded.travel.shown.snapshot());
   }
 
   #withTraffic(snapshot: Snapshot): Snapshot {
@@ -112,13 +112,13 @@ export class Publisher {
     return { ...snapshot, ...shown.recentTraffic(since, shownMessages === 'raft'), ...(isRecent && { typedRequest }) };
   }
 
-  #explained(snapshot: Snapshot): Snapshot {
+  #withDiagnosis(snapshot: Snapshot): Snapshot {
     const { story, findings, surprises, earlyCalls, lastAction } = this.#shown.diagnose(snapshot);
     return { ...snapshot, story, findings, surprises, earlyCalls, lastAction };
   }
 
-  /** Adds the invariants to a snapshot. The first violation of each is logged, or stops time where the platform has no log. */
-  #checked(snapshot: Snapshot): Snapshot {
+  /** Adds the invariant checks. The first violation of each is logged, or pauses time if the platform has no log. */
+  #withInvariants(snapshot: Snapshot): Snapshot {
     const checks = this.#loaded.checks.look(snapshot);
     this.#checkedAt = this.#host.platform.wallNow();
     const violated = checks.find(
@@ -162,11 +162,12 @@ export class Publisher {
       this.#shown.followed ? page.wantsNews : page.wantsSnapshot(world, wall, pacer.playing),
     );
     if (waiting.length === 0) {
-      if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
+      if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#withInvariants(world.snapshot());
       return;
     }
     const snapshot =
-      this.#shown.followed?.snapshot ?? this.#withTraffic(this.#checked(this.#explained(this.frameSnapshot())));
+      this.#shown.followed?.snapshot ??
+      this.#withTraffic(this.#withInvariants(this.#withDiagnosis(this.frameSnapshot())));
     for (const page of waiting) page.showHistory(this.#loaded.travel.branch);
     for (const page of waiting) page.publish(snapshot, world.executed, wall, this.timeState);
     this.#throttle.note(wall, platform.wallNow());

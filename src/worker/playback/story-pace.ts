@@ -1,4 +1,4 @@
-/** Turns the pacing of a story's current phase into a rate: slow enough to read the caption, and fast through waits. */
+/** Paces a story (the narration of an action's effects): slow enough to read each caption, fast through waits. */
 
 import type { StoryPacing } from '../../diagnosis/select-story.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -30,7 +30,7 @@ export class StoryPace {
     this.#shownMs += wallMs;
   }
 
-  /** Ends the slow motion of this story. A command takes milliseconds of virtual time, which would otherwise take seconds. */
+  /** Ends this story's slow motion, in which a command's few virtual milliseconds would take seconds. */
   hurry(): void {
     this.#hurried = this.#pacing;
   }

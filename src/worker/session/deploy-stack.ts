@@ -1,6 +1,7 @@
 /**
- * Deploys a script's stack onto the loaded cluster. Host names, hardware and drivers are fixed when a cluster forms, so a
- * cluster that nothing has touched is formed again with them. Any other gets what can be added while it runs.
+ * Deploys a stack for the scripting API. Host names, hardware and drivers are fixed when a cluster forms, so an
+ * untouched cluster is formed again to suit the stack. Any other gets only what can be added while it runs. An
+ * assumption is something that the stack needs and the import has supplied, such as a variable or a node label.
  */
 
 import { t } from '@lingui/core/macro';
@@ -217,7 +218,7 @@ function write(disk: FileSystem, path: string, text: string): void {
   disk.write(path, text);
 }
 
-/** Uses a new shell, so that the script's variables and directory neither matter nor change. Returns Docker's warnings. */
+/** Deploys in a new shell, isolated from the script's variables and directory. Returns Docker's warnings. */
 async function runDeployment(
   runner: CommandRunner,
   host: string,

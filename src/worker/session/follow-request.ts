@@ -1,4 +1,4 @@
-/** Begins to follow a request of the recording, or of a terminal's copy of a paused moment. */
+/** Starts showing a request's path hop by hop, by replaying it from the recording or from a terminal's copy. */
 
 import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';
@@ -10,19 +10,19 @@ import type { SessionContext } from './session-context.ts';
 
 const loadRetelling = () => requiredCode(() => import('../../sandbox/history/replay-request.ts'));
 
-/** Plays its story, or with `ms` pauses there. Returns false if there is no such request. */
+/** Plays the request, or with `ms` pauses at that point of it. Returns false if there is no such request. */
 export async function followRequest(session: SessionContext, request: RequestRef, ms?: number): Promise<boolean> {
   if (session.isLed || session.follower()) throw new CallError(t`A request cannot be followed during a comparison.`);
-  const { replayRequest: retellRequest } = await loadRetelling();
+  const { replayRequest } = await loadRetelling();
   const playback = session.current();
   const { travel, routes } = playback.loaded;
   const run = request.copyOf === undefined ? travel.run : routes?.copiedRun(request.copyOf);
-  const retold = run && retellRequest(request, run);
+  const retold = run && replayRequest(request, run);
   if (retold) playback.follow(retold, ms);
   return Boolean(retold);
 }
 
-/** Follows the request that a link names. Without a valid one, the link shows its moment. */
+/** Follows the request that a link names. If that is invalid, the link just shows its cluster. */
 export async function followSaved(session: SessionContext, place: unknown): Promise<void> {
   const { request, ms, copy } = fieldsOf(place);
   const { flow, sentAt, copyOf } = fieldsOf(request);
@@ -39,14 +39,14 @@ async function followOnSavedCopy(
   copy: unknown,
   ms: number,
 ): Promise<void> {
-  const [{ replayRequest: retellRequest }, { readSavedCopy }] = await Promise.all([
+  const [{ replayRequest }, { readSavedCopy }] = await Promise.all([
     loadRetelling(),
     requiredCode(() => import('../sharing/readers.ts')),
   ]);
   const playback = session.current();
   const run = readSavedCopy(copy, playback.loaded.travel.shown);
   try {
-    const retold = run && retellRequest(request, run);
+    const retold = run && replayRequest(request, run);
     if (retold) playback.follow(retold, ms);
   } catch (error) {
     throw new InvalidSessionError(

@@ -107,12 +107,12 @@ export class Session {
   readonly #context: SessionContext;
   readonly #inputs: SessionInputs;
   readonly #failureTest: SessionFailureTest;
-  #tickIsSet = false;
-  #isSaveSet = false;
+  #isTickScheduled = false;
+  #isSaveScheduled = false;
   #crashed: Extract<WorkerMessage, { type: 'crashed' }> | null = null;
   readonly #former: ClusterFormer;
   /** Serialises operations on the simulation. */
-  #work: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
 
   constructor(platform: SessionPlatform, leader: Session | null = null) {
     this.#platform = platform;
@@ -368,7 +368,7 @@ export class Session {
     'failure-test': async ({ maxOutage, failOn }) => ({ report: await this.#failureTest.run({ maxOutage, failOn }) }),
     'fixed-files': ({ problem }) => this.#failureTest.fixedFiles(problem),
     'watch-experiment': ({ id }) => this.#failureTest.watch(id),
-    // Time goes on during a trial or a rehearsal, because each has its own copy.
+    // Time goes on during a trial or a rehearsal, because each runs on its own copy of the cluster.
     try: async ({ check }) => {
       const loaded = this.#loaded;
       const { runTrial, readTrial } = await requiredCode(() => import('../../course/trials/trials.ts'));
@@ -448,15 +448,15 @@ export class Session {
   }
 
   #exclusive<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#work.then(work);
-    this.#work = result.catch(() => undefined);
+    const result = this.#queue.then(work);
+    this.#queue = result.catch(() => undefined);
     return result;
   }
 
-  /** The current cluster stays until the new one has formed. If there is none, cancelling loads the default scenario. */
+  /** Forms a new cluster, and then replaces the current one. If there is none, cancelling loads the default. */
   async #loadNew(start: Start, clients: OpeningClients): Promise<Playback> {
     try {
-      const world = await this.#former.form(start).catch((error: unknown) => this.#refuse(error));
+      const world = await this.#former.form(start).catch((error: unknown) => this.#rethrowFormError(error));
       if (world) return this.#load(start, world, null, clients);
       const fallback = this.#playback ? null : this.#platform.startNamed(defaultScenario);
       if (fallback) return this.#load(fallback, this.#platform.createWorld(fallback), null, clients);
@@ -494,7 +494,7 @@ export class Session {
   }
 
   /** A scenario that cannot be formed must not stop the cluster that it was to replace or to be compared with. */
-  #refuse(error: unknown): never {
+  #rethrowFormError(error: unknown): never {
     throw error instanceof Error && (this.#playback || this.#leader) ? new CallError(error.message) : error;
   }
 
@@ -536,14 +536,14 @@ export class Session {
   // --- time -----------------------------------------------------------------------------------------------------------------
 
   #wake(): void {
-    if (this.#tickIsSet || !this.#playback || this.#crashed) return;
-    this.#setTick(0);
+    if (this.#isTickScheduled || !this.#playback || this.#crashed) return;
+    this.#scheduleTick(0);
   }
 
-  #setTick(ms: number): void {
-    this.#tickIsSet = true;
+  #scheduleTick(ms: number): void {
+    this.#isTickScheduled = true;
     this.#platform.later(() => {
-      this.#tickIsSet = false;
+      this.#isTickScheduled = false;
       this.#exclusive(() => this.#tick()).catch((error: unknown) => this.crash(error));
     }, ms);
   }
@@ -559,7 +559,8 @@ export class Session {
     playback.publishFrame();
     const spent = this.#platform.wallNow() - startedAt;
     // While paused, only a message from a page (`drawn` included) causes a tick.
-    if (this.#pacer.playing && !this.#leader && !this.#tickIsSet) this.#setTick(Math.max(0, FRAME_MS - spent));
+    if (this.#pacer.playing && !this.#leader && !this.#isTickScheduled)
+      this.#scheduleTick(Math.max(0, FRAME_MS - spent));
   }
 
   #saveNow(): void {
@@ -569,10 +570,10 @@ export class Session {
   /** While paused, no later tick would make up for a save that is put off. */
   #saveProgress(loaded: LoadedWorld, wall: number, isUrgent = false): void {
     const waitMs = this.#context.autosave.current?.saveProgress(loaded, this.#pacer, wall, isUrgent) ?? 0;
-    if (waitMs === 0 || this.#pacer.playing || this.#isSaveSet) return;
-    this.#isSaveSet = true;
+    if (waitMs === 0 || this.#pacer.playing || this.#isSaveScheduled) return;
+    this.#isSaveScheduled = true;
     this.#platform.later(() => {
-      this.#isSaveSet = false;
+      this.#isSaveScheduled = false;
       this.#wake();
     }, waitMs);
   }
@@ -585,14 +586,14 @@ export class Session {
       return this.#exclusive(async () => {
         if (this.#follower) return;
         const { start, travel, restored } = await replayOtherSide(this.#context);
-        await this.#follow(start, travel, restored);
+        await this.#startFollower(start, travel, restored);
       });
     if ('branch' in wanted) {
       const { travel, start } = this.#loaded;
       const beside = wanted.branch === travel.branch.id ? null : travel.forComparison(wanted.branch);
       if (!beside) throw new CallError(t`there is no other branch ${wanted.branch}`);
       this.#endCompare();
-      return this.#exclusive(() => this.#follow(start, beside, null));
+      return this.#exclusive(() => this.#startFollower(start, beside, null));
     }
     await this.load(wanted.left.start);
     this.#pacer.pause();
@@ -604,7 +605,7 @@ export class Session {
     await this.#exclusive(() => this.#current.advance(wanted.settleSeconds));
   }
 
-  #follow(start: Start, travel: TimeTravel, restored: Restored | null): Promise<void> {
+  #startFollower(start: Start, travel: TimeTravel, restored: Restored | null): Promise<void> {
     const other = new Session(this.#platform, this);
     other.#load(start, travel, restored);
     this.#setFollower(other);

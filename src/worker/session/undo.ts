@@ -64,7 +64,7 @@ export async function undo(leader: SessionContext, floor: number): Promise<UserA
   return last.action;
 }
 
-/** A mirrored action starts at the same time, or once the other side's code has loaded. */
+/** An action that is mirrored to the other side starts at most this much later, once that side's code has loaded. */
 const MIRROR_LAG = 1_000_000;
 
 const isTwin = (one: LoggedAction, other: LoggedAction): boolean =>

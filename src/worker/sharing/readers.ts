@@ -1,4 +1,4 @@
-/** The readers of links and session files as one lazy chunk, so that valibot stays out of the first picture. */
+/** Bundles the readers of links and session files as one lazy chunk, so that the first paint need not load valibot. */
 
 export { restoreActions } from '../../sandbox/replay/saved-actions.ts';
 export { decodeLink } from '../../sandbox/saved/decode-link.ts';

@@ -17,7 +17,7 @@ import { editedFiles } from '../terminals/edited-files.ts';
 
 export type Work = Pick<SavedSession, 'start' | 'inputs' | 'files' | 'branches'>;
 
-/** The copies on the hosts and in bind mounts go too. A copy that the user has edited is their work, and stays. */
+/** Also removes their copies on the hosts and in bind mounts, except those that the user has edited. */
 export function withoutUnusedFiles<Saved extends Work>(work: Saved): Saved {
   const used = usedIn(work);
   if (!used) return work;
@@ -37,8 +37,8 @@ export function withoutUnusedFiles<Saved extends Work>(work: Saved): Saved {
 }
 
 /**
- * Includes what the edited stack needs, and the further stacks that were deployed. Returns null if the stack cannot be
- * loaded from the scenario alone. All its files are then masked and listed.
+ * Returns the files that the stack, its edited version and any further deployed stacks use. Returns null if the stack
+ * cannot be loaded from the scenario alone. All its files are then masked and listed.
  */
 function usedIn({ start, inputs, files: disks = {} }: Work): Files | null {
   const request = requestOf(start);

@@ -1,4 +1,4 @@
-/** Collects what the last command of a lab sheet has left in its terminal, so that it can be judged. */
+/** Collects the output and shell state after a lab sheet's command, from which its success is judged. */
 import { variablesOf } from '../../course/sheets/running/missing-dependencies.ts';
 import type { CommandTrace } from '../../protocol/sheet-trial.ts';
 import { Screen } from '../../shell/text/screen.ts';

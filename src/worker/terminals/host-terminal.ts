@@ -1,6 +1,6 @@
 /**
- * The terminal of one host. It runs a shell session while the host has power. A power cut ends the session, and the next
- * one starts with the unfinished line.
+ * The terminal of one host. It runs a shell session while the host has power. A power cut ends the session, and the
+ * next one starts with the unfinished line.
  */
 
 import { t } from '@lingui/core/macro';
@@ -89,9 +89,9 @@ export class HostTerminal {
   /** Gets the keys that were already on their way when the page moved to another host. */
   #successor: HostTerminal | null = null;
   /** The commands that the page has typed, until they start. */
-  #typed: string[] = [];
+  #queuedCommands: string[] = [];
   /** The command that the page has typed and that is running. */
-  #awaited: string | undefined;
+  #runningTypedCommand: string | undefined;
   #lastLine = '';
   #typedOutput = '';
   #typedEnd: CommandEnd | undefined;
@@ -116,7 +116,7 @@ export class HostTerminal {
     this.#write = write;
     this.#size = size;
     this.#route = withFactListener((fact) => this.facts.add(fact), context.routeOf?.(host));
-    if (context.hasPower(host)) this.#begin(saved);
+    if (context.hasPower(host)) this.#startShell(saved);
     else this.#reportPowerOff();
   }
 
@@ -126,16 +126,16 @@ export class HostTerminal {
       this.#write(SHOW_CURSOR);
       const draft = this.#draft;
       this.#successor = null;
-      this.#begin();
+      this.#startShell();
       this.#insert(draft);
       return;
     }
     this.#session?.close();
     this.#session = null;
     this.#lastTyped = this.#draft === '' ? null : 'text';
-    if (this.#awaited !== undefined) this.#markEnd(this.#awaited, 'power-off');
-    this.#awaited = undefined;
-    this.#refuse(this.#typed.splice(0));
+    if (this.#runningTypedCommand !== undefined) this.#markEnd(this.#runningTypedCommand, 'power-off');
+    this.#runningTypedCommand = undefined;
+    this.#refuse(this.#queuedCommands.splice(0));
     this.#reportPowerOff();
   }
 
@@ -181,7 +181,7 @@ export class HostTerminal {
       return this.#reportPowerOff();
     }
     this.#runner.clientStart.noteTyping();
-    this.#typed.push(command);
+    this.#queuedCommands.push(command);
     this.#typedEnd = undefined;
     this.#session.type(command);
   }
@@ -265,7 +265,7 @@ export class HostTerminal {
     else this.#write(terminalLines(text));
   }
 
-  /** Writes a file and its folders below the shell's working directory, and prints a note. Returns why it could not, or null. */
+  /** Writes a file below the shell's working directory, and prints a note. Returns an error message, or null. */
   drop(name: string, text: string): string | null {
     const shell = this.#session?.shell;
     const { host } = this;
@@ -318,18 +318,18 @@ export class HostTerminal {
     this.#session?.resize(columns, rows);
   }
 
-  #begin(saved?: SavedShell): void {
+  #startShell(saved?: SavedShell): void {
     const shell = this.#runner.createShell(this.host, undefined, this.#route);
     if (!shell) throw new Error(`no host is named ${this.host}`);
     if (saved) restoreShell(shell, saved);
     shell.history.push(...this.#history);
     this.#history = shell.history;
     const write = (bytes: string): void => {
-      if (this.#awaited !== undefined && this.#session?.isBusy === false) {
-        this.#markEnd(this.#awaited, shell.state.lastStatus);
-        this.#awaited = undefined;
+      if (this.#runningTypedCommand !== undefined && this.#session?.isBusy === false) {
+        this.#markEnd(this.#runningTypedCommand, shell.state.lastStatus);
+        this.#runningTypedCommand = undefined;
       }
-      if (this.#awaited !== undefined) this.#typedOutput += bytes;
+      if (this.#runningTypedCommand !== undefined) this.#typedOutput += bytes;
       if (this.#typedOutput.length > 2 * MAX_TYPED_OUTPUT)
         this.#typedOutput = this.#typedOutput.slice(-MAX_TYPED_OUTPUT);
       this.#write(bytes);
@@ -337,15 +337,15 @@ export class HostTerminal {
     this.#session = new TerminalSession(shell, completers, write, this.#size.columns, this.#size.rows);
     this.#session.onCommand = (source) => {
       this.#lastLine = source;
-      const index = this.#typed.indexOf(source);
-      this.#awaited = this.#typed.splice(0, index + 1).at(-1);
-      if (this.#awaited !== undefined) this.#typedOutput = '';
+      const index = this.#queuedCommands.indexOf(source);
+      this.#runningTypedCommand = this.#queuedCommands.splice(0, index + 1).at(-1);
+      if (this.#runningTypedCommand !== undefined) this.#typedOutput = '';
       this.#isEditUnsaved = false;
       this.facts.clear();
       this.#context.onCommand?.(this.host, source);
     };
     this.#session.onDiscard = (commands) => {
-      this.#typed = [];
+      this.#queuedCommands = [];
       this.#refuse(commands);
     };
     const { edit } = this.#context;

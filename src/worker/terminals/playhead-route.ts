@@ -1,7 +1,8 @@
 /**
- * Connects a terminal's shell to the moment that is shown. While time is paused or the past is shown, reads are answered
- * from that moment and are no inputs. Everything else goes to the live end, which starts a branch in the past.
- * The choice is made for each request, so it holds for any pipeline, loop or remote shell.
+ * Routes a shell's requests by the playhead. While time is paused or the past is shown, reads are answered from the
+ * state that is shown, and are not recorded as inputs. Everything else goes to the live end (the branch's newest time),
+ * and in the past that starts a branch. Each request is routed by itself, so this holds for any pipeline, loop or
+ * remote shell.
  */
 import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiRequest, CancelSignal, Peeked, VirtualClock } from '../../protocol/api.ts';
@@ -34,12 +35,12 @@ export class PlayheadRoute implements ShellInterceptor {
   readonly #playhead: Playhead;
   readonly #copies: MomentCopies;
   readonly #waits: CommandWaits;
-  /** The time of the last keys. A command that has outlasted it runs in time, even if that passes in steps. */
+  /** The virtual time of the last keystroke. A command that has outlasted it uses the live end, even while paused. */
   #typedAt: Micros | null = null;
   #liveReads: LiveReads | undefined;
-  /** The signal of the current `docker` command if it writes. Its reads only prepare that, so they wait for a leader. */
+  /** The signal of the current `docker` command if it writes. Its reads prepare that, so they wait for a leader. */
   #writer: CancelSignal | null = null;
-  /** The line has got an answer that the cluster never gave, so the caption must not explain its failure. */
+  /** The command line was answered from a copy or a shortcut, so the caption must not explain its failure. */
   #isOffRecord = false;
   /** The time that the line's connections have taken on copies. Its clock includes that, for `time` and `ab`. */
   #copiedMs = 0;
@@ -83,7 +84,7 @@ export class PlayheadRoute implements ShellInterceptor {
     this.#isOffRecord = false;
   }
 
-  get #readsMoment(): boolean {
+  get #readsShownState(): boolean {
     const { pacer, travel } = this.#playhead;
     if (this.#liveReads === 'all') return false;
     return travel.isPast || (!pacer.isMeantToPlay && travel.shown.now === this.#typedAt);
@@ -101,20 +102,20 @@ export class PlayheadRoute implements ShellInterceptor {
   client(host: string, live: ApiClient): ApiClient {
     return {
       request: (request) => {
-        if (!this.#isForMoment(host, request)) return this.#waits.on('live end', live.request(request));
+        if (!this.#isReadOfShownState(host, request)) return this.#waits.on('live end', live.request(request));
         const { response, done } = this.#read(host, request, () => {}, live);
         return Promise.race([response, done.then(() => response)]);
       },
       stream: (request, onChunk) =>
-        this.#isForMoment(host, request)
+        this.#isReadOfShownState(host, request)
           ? this.#read(host, request, onChunk, live)
-          : this.#awaited(live.stream(request, onChunk)),
+          : this.#trackStream(live.stream(request, onChunk)),
       reporter: live.reporter && this.#reporter(live.reporter),
     };
   }
 
-  #isForMoment(host: string, request: ApiRequest): boolean {
-    if (!this.#readsMoment || !isRead(request)) return false;
+  #isReadOfShownState(host: string, request: ApiRequest): boolean {
+    if (!this.#readsShownState || !isRead(request)) return false;
     const { isPast, shown } = this.#playhead.travel;
     // A change that fails before its write, as with a mistyped name, starts no branch.
     return !this.#writer || this.#writer.aborted || (isPast && shown.peek(host, request) !== null);
@@ -143,12 +144,12 @@ export class PlayheadRoute implements ShellInterceptor {
   /** Opens a stream once the live end is shown, because opening it in the past would start a branch. */
   #atLiveEnd(open: () => ApiStream): ApiStream {
     const { travel } = this.#playhead;
-    if (!travel.isPast) return this.#awaited(open());
+    if (!travel.isPast) return this.#trackStream(open());
     const reached = this.#waits.until(() => !travel.isPast);
-    return this.#awaited(openAfter(reached, open));
+    return this.#trackStream(openAfter(reached, open));
   }
 
-  #awaited(stream: ApiStream): ApiStream {
+  #trackStream(stream: ApiStream): ApiStream {
     void this.#waits.on('live end', stream.done);
     return stream;
   }
@@ -160,7 +161,7 @@ export class PlayheadRoute implements ShellInterceptor {
 
   /** Reports go to the live end, which knows nothing of what is asked in the past. */
   #reporter(live: CommandReporter): CommandReporter {
-    const isReported = (): boolean => !this.#playhead.travel.isPast && !(this.#isOffRecord && this.#readsMoment);
+    const isReported = (): boolean => !this.#playhead.travel.isPast && !(this.#isOffRecord && this.#readsShownState);
     return {
       ...live,
       ended: (command, line, error) => {
@@ -185,7 +186,7 @@ export class PlayheadRoute implements ShellInterceptor {
           ? this.#onCopy(this.#copies.lookUp(travel.shown, host, name))
           : this.#waits.on('live end', live.lookUp(name)),
       connect: (call, onPushed) => {
-        if (!this.#connectsOnCopy || !onlyAsks(call)) return this.#awaitedConnection(live.connect(call, onPushed));
+        if (!this.#connectsOnCopy || !onlyAsks(call)) return this.#trackConnection(live.connect(call, onPushed));
         const connection = this.#copies.connect(travel.shown, host, call);
         const began = this.#copiedMs;
         void connection.result.then(({ tookMs }) => {
@@ -198,10 +199,10 @@ export class PlayheadRoute implements ShellInterceptor {
   }
 
   get #connectsOnCopy(): boolean {
-    return this.#readsMoment && (this.#playhead.travel.isPast || !this.#liveReads);
+    return this.#readsShownState && (this.#playhead.travel.isPast || !this.#liveReads);
   }
 
-  #awaitedConnection(connection: ClientConnection): ClientConnection {
+  #trackConnection(connection: ClientConnection): ClientConnection {
     void this.#waits.on('live end', connection.closed);
     return connection;
   }
@@ -213,7 +214,7 @@ export class PlayheadRoute implements ShellInterceptor {
     return {
       ...live,
       now: () => {
-        if (!this.#readsMoment) return live.now();
+        if (!this.#readsShownState) return live.now();
         const { shown } = travel;
         return shown.epochMs + (shown.now + shown.clockAhead(host)) / 1000 + this.#copiedMs;
       },
@@ -224,7 +225,7 @@ export class PlayheadRoute implements ShellInterceptor {
   #sleep(ms: number, signal: CancelSignal | undefined, live: VirtualClock): Promise<void> {
     const { travel, platform } = this.#playhead;
     // A shell that computes rests only to let other work in. Its throttle lengthens the rests of an endless loop.
-    if (this.#readsMoment && ms <= REST_MS) return platform.turn();
+    if (this.#readsShownState && ms <= REST_MS) return platform.turn();
     if (!travel.isPast) return this.#waits.on('live end', live.sleep(ms, signal));
     const end = travel.shown.now + ms * 1000;
     const passed = this.#waits.until(() => travel.shown.now >= end || !travel.isPast, signal);
@@ -242,7 +243,7 @@ function isEndless({ path, query = {} }: ApiRequest): boolean {
   return path.endsWith('/events') ? !query.until : isOn(query.follow);
 }
 
-/** A text protocol's command may write, and a connection that is held for pushed data needs time. */
+/** Returns true for a plain read. A text protocol's command may write, and a held connection needs time. */
 function onlyAsks({ request, hold }: ConnectCall): boolean {
   if (hold && !request.keepAlive) return false;
   return request.protocol === 'http' ? isRead(request) : request.body === '';

@@ -1,4 +1,7 @@
-/** Plays a lab sheet in the terminals of a cluster of its own, as its buttons would. */
+/**
+ * Tests a lab sheet (a Markdown tutorial with runnable commands) by running all its parts in a separate cluster, as a
+ * user would with its buttons. It yields a verdict for each part.
+ */
 import { t } from '@lingui/core/macro';
 import { obsoleteChoices } from '../../course/sheets/chosen-values.ts';
 import { splitCommands } from '../../course/sheets/commands.ts';
@@ -114,11 +117,11 @@ export class SheetPlayer {
     const before = this.sandbox.world.snapshot();
     const outcomes: Played[] = [];
     for (const [index, written] of (kind === 'file' ? [text] : splitCommands(text)).entries()) {
-      let outcome = await this.#carryOut(terminal, part, written, index);
+      let outcome = await this.#runCommand(terminal, part, written, index);
       if (outcome.outcome === 'fails' && outcomes.at(-1)?.outcome === 'works' && mayBeEarly(outcome)) {
-        await this.#pass(READING_SECONDS);
+        await this.#advance(READING_SECONDS);
         const command = commandCode(written);
-        if ((await this.#carryOut(terminal, part, written, index)).outcome === 'works')
+        if ((await this.#runCommand(terminal, part, written, index)).outcome === 'works')
           outcome = {
             outcome: 'needs-user',
             reason: t`${command} comes too early at first. Run it again.`,
@@ -127,11 +130,11 @@ export class SheetPlayer {
       }
       outcomes.push(outcome);
     }
-    await this.#pass(READING_SECONDS);
+    await this.#advance(READING_SECONDS);
     return kind === 'command' ? [...outcomes, await this.#checkDeployed(terminal, text, before)] : outcomes;
   }
 
-  async #carryOut(terminal: HostTerminal, part: SheetPart, written: string, index: number): Promise<Played> {
+  async #runCommand(terminal: HostTerminal, part: SheetPart, written: string, index: number): Promise<Played> {
     const { host } = part;
     if (terminal.state === null)
       return {
@@ -149,7 +152,7 @@ export class SheetPlayer {
     if (repair?.kind === 'download') return saved(terminal.save(repair.path, repair.text));
     if (repair?.kind === 'value' && !Object.hasOwn(this.#values, repair.key)) this.#values[repair.key] = repair.value;
     else if (repair?.kind !== 'files' || terminal.supply(repair.files) === 0) return outcome;
-    return this.#carryOut(terminal, part, written, index);
+    return this.#runCommand(terminal, part, written, index);
   }
 
   async #run(terminal: HostTerminal, line: string, printed: ExpectedOutput): Promise<Played> {
@@ -157,8 +160,8 @@ export class SheetPlayer {
     const editors = this.#openedEditors;
     const hasEnded = (): boolean => terminal.running === null;
     terminal.type(line);
-    await this.#pass(WATCHING_SECONDS, hasEnded);
-    if (!isEndless(line) && !terminal.isReading) await this.#pass(COMMAND_SECONDS - WATCHING_SECONDS, hasEnded);
+    await this.#advance(WATCHING_SECONDS, hasEnded);
+    if (!isEndless(line) && !terminal.isReading) await this.#advance(COMMAND_SECONDS - WATCHING_SECONDS, hasEnded);
     const trace = traceOf(this.#terminals, terminal, line);
     if (!hasEnded()) {
       const { isReading } = terminal;
@@ -178,9 +181,9 @@ export class SheetPlayer {
   }
 
   /** Runs a command that is not the sheet's, to explain a verdict. Returns no lines if it fails. */
-  async #ask(terminal: HostTerminal, line: string): Promise<string[]> {
+  async #runDiagnostic(terminal: HostTerminal, line: string): Promise<string[]> {
     terminal.type(line);
-    await this.#pass(WATCHING_SECONDS, () => terminal.running === null);
+    await this.#advance(WATCHING_SECONDS, () => terminal.running === null);
     const lines = terminal.typedEnd === 0 ? traceOf(this.#terminals, terminal, line).lines : [];
     if (terminal.running !== null) await this.#stop(terminal);
     return lines;
@@ -190,29 +193,29 @@ export class SheetPlayer {
   async #stop(terminal: HostTerminal): Promise<void> {
     for (const key of ['\x03', '\x04']) {
       terminal.input(key);
-      await this.#pass(WATCHING_SECONDS, () => terminal.running === null);
+      await this.#advance(WATCHING_SECONDS, () => terminal.running === null);
       if (terminal.running === null) return;
     }
     terminal.setPower(false);
     terminal.setPower(true);
   }
 
-  /** Some services only fail until their database is up. */
+  /** Checks that the deployed services start. It retries, because some fail only until their database is up. */
   async #checkDeployed(terminal: HostTerminal, text: string, before: Snapshot): Promise<CommandOutcome> {
     const { world } = this.sandbox;
     const ids = splitCommands(text).flatMap((command) => deployedBy(command, before, world.snapshot()));
     let trouble = findStartProblem(ids, text, world.snapshot());
     for (let wait = 0; trouble && wait < STARTING_CHECKS; wait++) {
-      await this.#pass(READING_SECONDS);
+      await this.#advance(READING_SECONDS);
       trouble = findStartProblem(ids, text, world.snapshot());
     }
     if (!trouble) return WORKS;
-    const log = trouble.logs ? await this.#ask(terminal, trouble.logs) : [];
+    const log = trouble.logs ? await this.#runDiagnostic(terminal, trouble.logs) : [];
     const { lack } = trouble;
     return { outcome: 'fails', reason: trouble.reason(errorAmong(log)), ...(lack && { lack }) };
   }
 
-  async #pass(seconds: number, isOver?: () => boolean): Promise<void> {
+  async #advance(seconds: number, isOver?: () => boolean): Promise<void> {
     const { world, runner } = this.sandbox;
     runner.driver.touch();
     for (let second = 0; second < seconds && !isOver?.(); second++) {
