@@ -19,11 +19,11 @@ export interface OpenRequest {
   /** Resolves to null if the request was aborted. */
   result: Promise<CallResult | null>;
   close(): void;
-  /** Sends a further request on its connection, or on a new one if that has ended. The returned object replaces this one. */
+  /** Sends another request, on a new connection if this one has ended. The returned object replaces this one. */
   send(connect: ConnectCall): OpenRequest;
 }
 
-/** Sends a request from outside the cluster. With a listener or `hold`, the connection stays open after the response. */
+/** Sends a request from outside the cluster. A listener or `hold` keeps the connection open after the response. */
 export function openRequest(connect: ConnectCall, listener?: ChannelListener): OpenRequest {
   lastChannel += 1;
   return requestOn(lastChannel, connect, listener);

@@ -1,7 +1,7 @@
 /**
  * Decides which activity and cluster a page load opens. Reload, Back and Forward restore their history entry. Otherwise
- * a link wins, and only a plain URL continues the last work. If the link names a lesson or a sheet, `findSavedWork` later
- * picks the user's saved work on it.
+ * a link wins, and only a plain URL continues the last work. If the link names a lesson or a sheet, `findSavedWork`
+ * later picks the user's saved work on it.
  */
 import { assignmentInUrl, sessionInUrl } from '../requested-session.ts';
 import { activityInAddress } from './address.ts';
